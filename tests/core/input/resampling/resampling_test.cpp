@@ -288,7 +288,7 @@ TEST_CASE("a long table that needs several passes gives the rows of an ordered o
   std::string ordered = "time,sensor,value\n", blocks = ordered;
   for (const Point& point : log) ordered += line_of(point, "x") + line_of({point.second, 1}, "z");
   for (const Point& point : log) blocks += line_of({point.second, 1}, "z");
-  for (auto point = log.rbegin(); point != log.rend(); ++point) blocks += line_of(*point, "x");
+  for (const Point& point : Log(log.rbegin(), log.rend())) blocks += line_of(point, "x");
   DataSpec spec = single_rows(1);
   spec.feature_columns = {"x", "z"};
   spec.series.group_column.clear();
