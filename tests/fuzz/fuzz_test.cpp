@@ -33,7 +33,10 @@ Bytes mutated(Bytes seed, Rng& rng) {
 
 }  // namespace
 
-TEST_CASE("every fuzz target accepts its seeds and random mutations of them", "[fuzz]") {
+namespace {
+
+/// Under the sanitizers, the mutations take minutes, so three tests share them.
+void run_third_of_mutations(int third) {
   for (const FuzzTarget& target : fuzz_targets()) {
     INFO("target " << target.name);
     const auto seeds = target.seeds();
@@ -42,11 +45,26 @@ TEST_CASE("every fuzz target accepts its seeds and random mutations of them", "[
     for (const Bytes& seed : seeds) {
       CHECK(seed.size() <= target.bytes_max);
       target.run(seed);
-      for (int i = 0; i < kMutations; ++i) target.run(mutated(seed, rng));
+      for (int i = 0; i < kMutations; ++i)
+        if (const Bytes input = mutated(seed, rng); i % 3 == third) target.run(input);
     }
     target.run({});
   }
   SUCCEED("none of them crashed");
+}
+
+}  // namespace
+
+TEST_CASE("every fuzz target accepts its seeds and the first third of their mutations", "[fuzz]") {
+  run_third_of_mutations(0);
+}
+
+TEST_CASE("every fuzz target accepts its seeds and the second third of their mutations", "[fuzz]") {
+  run_third_of_mutations(1);
+}
+
+TEST_CASE("every fuzz target accepts its seeds and the last third of their mutations", "[fuzz]") {
+  run_third_of_mutations(2);
 }
 
 TEST_CASE("seeds of state machines are runs that come to their end", "[fuzz]") {
