@@ -62,7 +62,6 @@ class ResampleStep final : public RowFilter {
     LogPace pace;
     IntervalMeans means;
     std::optional<std::int64_t> last_ms = {}, passed_ms = {};  ///< of the rows that came and went
-    std::int64_t latest_ms = 0;
     std::uint64_t line = 0;
     bool takes_means = false;
     std::vector<HeldRow> first_rows = {};
@@ -146,7 +145,7 @@ class ResampleStep final : public RowFilter {
     ++readings_;
     tied_ += series.means.add(values_, row.label) ? 1 : 0;
     if (takes_means_ || (std::exchange(series.passed_ms, ms) == ms && !is_repeated_hour(time))) {
-      dropped_ += ms < std::exchange(series.latest_ms, ms) || !takes_means_ ? 1 : 0;
+      dropped_ += series.means.is_late() || !takes_means_ ? 1 : 0;
       ++reading().found.notes.lines;  // data.bad_lines is a share of the lines, not of their means.
       return {};
     }

@@ -45,6 +45,8 @@ class IntervalMeans {
   /// Follows either call. NaN is a sensor that has not reported; see also kUnavailable. Returns
   /// true if a sensor has reported another value at the same time.
   bool add(std::span<const float> values, std::int32_t label);
+  /// True if the row that was added last is older than one before it.
+  bool is_late() const { return time_.latest_utc_ms(0) < now_ms_; }
   /// For the row of a regular log that was added last: a missing value becomes 0 while its sensor
   /// rests, and else NaN.
   void complete(std::span<float> values);

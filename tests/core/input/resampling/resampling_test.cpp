@@ -259,6 +259,16 @@ TEST_CASE("readings that give no row are counted", "[resampling]") {
             .remarks.starts_with("90 of 460 readings are left out"));
 }
 
+TEST_CASE("all readings are counted that a clock repeats after it was set back", "[resampling]") {
+  Dice dice(5);
+  Log log;
+  dice.append(log, 0, kHour, 10, 10);
+  dice.append(log, kHour / 2 + 5, 2 * kHour, 10, 10);
+  std::string text = "time,device,x\n";
+  for (const Point& point : log) text += line_of(point, "a");
+  CHECK(Rows(forecast(300), text).remarks.starts_with("179 of 900 readings are left out"));
+}
+
 TEST_CASE("labels and targets belong to the features of their interval", "[resampling]") {
   DataSpec classes = single_rows(300);
   classes.series.group_column.clear();
