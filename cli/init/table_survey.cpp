@@ -114,9 +114,10 @@ class Collector {
            (rows >= kRowsLeast && bytes >= kBytesMax / boards_ * survey_.board_starts.size());
   }
 
-  /// False for the lines that training skips: comments, headers, and those of another width.
+  /// False for the lines that training skips: comments, headers, empty rows and other widths.
   bool is_row(const std::vector<std::string_view>& fields) const {
     if (places_.empty() || fields.size() < places_.size() ||
+        std::ranges::all_of(fields, &std::string_view::empty) ||
         (fields.size() > names_.size() && !fields.back().empty()))
       return false;
     const std::size_t last = places_.size() - 1;

@@ -118,6 +118,13 @@ class Init(Workbench):
             self.assertEqual(data["header"], ["column1", "column2", "column3"])
             self.assertIn("200 samples", self.log)
 
+    def test_the_empty_rows_of_a_spreadsheet_change_neither_job_nor_report(self) -> None:
+        self.write_room("a.csv", ["empty", "busy"])
+        clean = self.init("a.csv", "--label", "state"), self.log
+        self.assertIn("600 rows", self.log)
+        self.write("a.csv", (self.folder / "a.csv").read_text() + ",,,,,,,,,\n" * 2000)
+        self.assertEqual((self.init("a.csv", "--label", "state"), self.log), clean)
+
     def test_json_lines_units_and_error_codes(self) -> None:
         self.write("a.log", "".join(json.dumps({
             "time": str(hour(i)), "t": f"{-127 if i % 50 == 0 else self.noisy(20)} C",
