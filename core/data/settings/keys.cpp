@@ -154,7 +154,7 @@ std::vector<DataKey> make_keys() {
        .help = "Maximum time between two rows of a window; a longer gap begins a new series. With "
                "data.interval, shorter gaps are filled by repeating the last readings.",
        .example = "5",
-       .default_text = "3 times the median interval"},
+       .default_text = "from the intervals of the log"},
       {.path = "data.time",
        .type = Word{&SeriesSpec::time_features,
                     {{"hour", TimeFeature::Hour}, {"weekday", TimeFeature::Weekday}}},
