@@ -237,7 +237,8 @@ class Adapt(Workbench):
         self.assertEqual(len(self.predict("attic.dust.safetensors", "later/attic.csv")), 1000)
         attic = self.agent("attic")
         self.wait_for("attic", "looks for its coordinator.*looks for its coordinator")
-        attic.terminate()  # it completes its model first
+        self.wait_for("attic", "is adapted to the.*the model is in ")
+        attic.terminate()
         self.assertEqual(attic.wait(60), 0)
         self.assertEqual({**self.metadata("attic.dust.safetensors"), **OF_THE_RUN},
                          {**self.metadata("m.attic.safetensors"), **OF_THE_RUN})
