@@ -77,6 +77,7 @@ commands_to_check() {
   ninja -C "$root/build/release" -t commands signet-agent signet-coordinator signet |
     sed -nE '/ -c /!d
       /_?avx[0-9]*\.cpp$/d
+      /cmake_pch\.hxx\.cxx$/d
       s/^.* ([^ ]*\+\+) +-/\1 -/
       s/ -Winvalid-pch -include [^ ]+//
       s/ -(MT|MF|o) [^ ]+//g
