@@ -19,7 +19,7 @@ using plain::Values;
 
 // The last group is incomplete, and the model is too small for the patterns of damaged votes.
 constexpr std::size_t kDimension = 777, kGroups = 13, kRounds = 300;
-constexpr float kInitialRms = 0.25F;
+constexpr float kInitialRms = 1;  // gives steps that are long enough to be corrected
 // The largest board has more than 32 times the samples of the median.
 const Values kSamples{10, 20, 30, 400, 5000};
 
@@ -75,6 +75,7 @@ class BothVersions {
       if (carries()) compare_outcome(outcome.majority.signs);
       units_.adapt(round_, exceeded_);
     }
+    CHECK((plain_rate_.correction < 1) == job_.start.empty());
     // Signet rounds each mean at random to a multiple of 1/32, which adds a variance of 1/6 of that
     // step squared in each round. The momentum sums these errors; nothing else may differ.
     const double momentum = std::clamp(job_.training.momentum, 0.8, 0.95);
