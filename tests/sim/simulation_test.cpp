@@ -6,7 +6,6 @@
 #include "tests/sim/faulty_fleet.hpp"
 #include "tests/sim/minimise.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/sanitized.hpp"
 
 namespace signet {
 
@@ -18,8 +17,7 @@ using test::run_faulty_fleet;
 // In parts, which run side by side and have a time limit each.
 TEMPLATE_TEST_CASE_SIG("no mix of faults breaks an invariant or keeps a run from its end",
                        "[sim][slow]", ((std::uint64_t kFirst), kFirst), 1, 501, 1001, 1501) {
-  // With sanitizers, a fleet takes about a second.
-  constexpr std::uint64_t kFleets = test::kSanitized ? 50 : 500;
+  constexpr std::uint64_t kFleets = 500;
   std::array<std::uint64_t, kFaultKinds> struck{};
   std::uint64_t settled_ends = 0, rounds_lost = 0;
   for (std::uint64_t seed = kFirst; seed < kFirst + kFleets; ++seed) {
@@ -35,9 +33,8 @@ TEMPLATE_TEST_CASE_SIG("no mix of faults breaks an invariant or keeps a run from
   // Else there is nothing in it that could break anything.
   for (std::size_t kind = 0; kind + 1 < kFaultKinds; ++kind) {
     INFO(name_of(static_cast<FaultKind>(kind)));
-    CHECK(struck[kind] > kFleets / 20);
+    CHECK(struck[kind] > 25);
   }
-  if (test::kSanitized) return;  // These events are too rare for few fleets.
   CHECK(settled_ends > 2);
   CHECK(rounds_lost > 125);
 }
