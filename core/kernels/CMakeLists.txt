@@ -25,7 +25,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
 elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm" AND NOT CMAKE_SYSTEM_PROCESSOR MATCHES "^armv[56]")
   target_sources(signet_kernels PRIVATE neon.cpp)
   target_compile_definitions(signet_kernels PRIVATE SIGNET_NEON_KERNELS)
-  # These boards use the portable kernels only on request, which is not worth twice the size.
+  # Here the portable kernels only run on request or if NEON fails, which is not worth twice the size.
   set_source_files_properties(portable.cpp PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-Os>")
   if(CMAKE_SYSTEM_PROCESSOR MATCHES "armv7")
     set_source_files_properties(neon.cpp PROPERTIES COMPILE_OPTIONS "-mfpu=neon-vfpv4")
