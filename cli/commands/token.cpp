@@ -25,6 +25,7 @@ std::string expiry_text(std::int64_t in_s) {
 std::string token_line(const TokenAnswer& token) {
   std::string line = std::to_string(token.number);
   if (!token.name.empty()) line += "  for " + token.name;
+  if (token.name.empty() && token.uses == 1) line += "  for any one board";
   if (token.uses > 1)
     line += "  used by " + std::to_string(token.used) + " of " + counted(token.uses, "board");
   if (token.expires_in_s) line += "  " + expiry_text(*token.expires_in_s);
@@ -147,7 +148,8 @@ void add_token_command(CommandLine& line) {
                  "Time after which the token expires, such as 30m, 12h, 7d or 2w; default: never");
   command.list("--address", options->make.addresses, "ADDR",
                "Address at which boards reach the coordinator: tcp://HOST:PORT; may be repeated. "
-               "Default: the coordinator's listening addresses");
+               "Default: the address at which the coordinator listens; for 0.0.0.0, its machine's "
+               "addresses, HOST.local and the host name");
   command.flag("--list", options->list, "List the tokens that are not used up");
   command.option("--revoke", options->withdraw, "NUMBER",
                  "Withdraw the token with this number; \"all\" withdraws all tokens");

@@ -7,6 +7,7 @@
 #include "coordinator/daemon/calendar.hpp"
 #include "core/base/endpoint.hpp"
 #include "core/config/rules.hpp"
+#include "core/identity/token.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/own_addresses.hpp"
@@ -50,7 +51,7 @@ std::vector<std::string> Operators::addresses_for_boards() const {
   std::vector<std::string> addresses;
   for (const std::string& host : hosts)
     if (const std::string one = Endpoint{host, at->port}.text();
-        config::connect_rule().accepts(one))
+        one.size() <= kTokenAddressMax && config::connect_rule().accepts(one))
       addresses.push_back(one);
   return addresses;
 }

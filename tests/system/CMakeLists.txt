@@ -13,3 +13,8 @@ set_source_files_properties(external_test.cpp follow_test.cpp many_boards_test.c
 set_source_files_properties(programs.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_DEFINITIONS
   "SIGNET_AGENT=\"$<TARGET_FILE:signet-agent>\";SIGNET_TESTS=\"$<TARGET_FILE:test_system>\";SIGNET_CLI=\"$<TARGET_FILE:signet>\";SIGNET_COORDINATOR=\"$<TARGET_FILE:signet-coordinator>\";SIGNET_EMULATOR=\"${signet_emulator}\"")
 target_compile_definitions(test_system PRIVATE SIGNET_EMULATED=$<BOOL:${signet_emulator}>)
+
+if(NOT CMAKE_CROSSCOMPILING)
+  signet_add_script("system: a board with a plain token finds its coordinator at a new address" new_address_test.py
+    $<TARGET_FILE_DIR:signet> $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> SLOW)
+endif()

@@ -17,7 +17,8 @@
 namespace signet {
 namespace {
 
-constexpr std::size_t kAddressesMax = 6;
+constexpr std::size_t kAddressesMax = 6;  // with two names, as many as a join token holds
+constexpr std::size_t kLabelMax = 63;     // characters between the dots of a name in DNS
 
 /// "" if the address is not of `family`, or other machines cannot use it.
 std::string host_of(const sockaddr* address, int family) {
@@ -55,6 +56,14 @@ bool is_inner_bridge(const std::string& folder) {
   });
 }
 
+std::vector<std::string> names_of_host(const std::string& host) {
+  // Avahi announces the first label, unless that is "localhost".
+  const std::string label = host.substr(0, host.find('.')), local = label + ".local";
+  if (label.empty() || label.size() > kLabelMax || label == "localhost" || local == host)
+    return {host};
+  return {local, host};
+}
+
 std::vector<std::string> own_hosts() {
   std::vector<std::string> hosts;
   ifaddrs* all = nullptr;
@@ -70,7 +79,7 @@ std::vector<std::string> own_hosts() {
         if (!host.empty() && hosts.size() < kAddressesMax) hosts.push_back(host);
       }
   }
-  hosts.push_back(host_name());
+  for (const std::string& name : names_of_host(host_name())) hosts.push_back(name);
   return hosts;
 }
 

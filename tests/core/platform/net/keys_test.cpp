@@ -153,6 +153,16 @@ TEST_CASE("this machine has a name at least by which others may reach it", "[cor
   for (const auto& host : hosts) CHECK(host.find("127.0.0.") == std::string::npos);
 }
 
+TEST_CASE("a host is also known by its first label in the domain of mDNS", "[core][platform]") {
+  using Names = std::vector<std::string>;
+  CHECK(names_of_host("desk") == Names{"desk.local", "desk"});
+  CHECK(names_of_host("desk.lab.example.org") == Names{"desk.local", "desk.lab.example.org"});
+  const std::string longest(63, 'd');
+  CHECK(names_of_host(longest) == Names{longest + ".local", longest});
+  for (const std::string& host : Names{"desk.local", "localhost.localdomain", longest + "d"})
+    CHECK(names_of_host(host) == Names{host});
+}
+
 TEST_CASE("the exit code of a program is returned", "[core][platform]") {
   CHECK(*run_program({"true"}) == 0);
   CHECK(*run_program({"sh", "-c", "exit 7"}) == 7);
