@@ -117,6 +117,11 @@ std::optional<std::string> read_text(const Value& value, const TextRule& rule, c
 
 std::optional<std::size_t> read_word(const Value& value, std::span<const std::string> words,
                                      const Place& place, const std::string& otherwise) {
+  if (const auto* truth = std::get_if<bool>(&value.data)) {
+    const auto yes = std::ranges::find(words, "yes"), no = std::ranges::find(words, "no");
+    if (yes != words.end() && no != words.end())
+      return static_cast<std::size_t>((*truth ? yes : no) - words.begin());
+  }
   const auto* word = std::get_if<std::string>(&value.data);
   if (word == nullptr) {
     checks_detail::refuse_kind(value, "a string, one of: " + join(words), place);

@@ -45,7 +45,8 @@ std::optional<std::int64_t> read_integer(const Value& value, const IntegerRange&
                                          const Place& place);
 std::optional<double> read_number(const Value& value, const NumberRange& range, const Place& place);
 std::optional<std::string> read_text(const Value& value, const TextRule& rule, const Place& place);
-/// Index of the word in `words`. `otherwise` describes other valid values for errors.
+/// Index of the word in `words`. `otherwise` describes other valid values for errors. If the words
+/// include "yes" and "no", true and false stand for them.
 std::optional<std::size_t> read_word(const Value& value, std::span<const std::string> words,
                                      const Place& place, const std::string& otherwise = "");
 /// Errors name items as "path[0]" and so on.

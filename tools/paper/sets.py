@@ -88,7 +88,7 @@ def row_of(options: argparse.Namespace, folder: Path) -> dict:
     first = min((folder / "boards").iterdir())
     text = subprocess.check_output([binaries / "cli/signet", "init", first, *about["init"]], stderr=subprocess.DEVNULL)
     tests = sorted((folder / part).iterdir())
-    adapts = part == "test" and tomllib.loads(text.decode()).get("training", {}).get("adapt") == "yes"
+    adapts = part == "test" and tomllib.loads(text.decode()).get("training", {}).get("adapt") in ("yes", True)
     by_seed, unadapted, offered = [], [], []
     for seed in seeds_of(options):
         with tempfile.TemporaryDirectory() as work:

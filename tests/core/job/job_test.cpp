@@ -49,6 +49,31 @@ TEST_CASE("reconstructions and external models are not adapted", "[core][job]") 
         "model: leave training.adapt out");
 }
 
+TEST_CASE("true and false give the same canonical text as yes and no", "[core][job]") {
+  const auto canonical = [](const std::string& key, const std::string& value) {
+    const auto job = parse_job(key + " = " + value + R"(
+name = "x"
+data.format = "csv"
+data.label = "state"
+data.classes = 2
+data.interval = "5min"
+evaluate.holdout = 0.1
+model = { input = [2], layers = [{ type = "dense", units = 2 }] })",
+                               "x.toml");
+    if (!job) FAIL(job.error().message);
+    return canonical_text(*job);
+  };
+  for (const char* key :
+       {"data.resample", "training.adapt", "training.balance_classes", "stop.early"}) {
+    INFO(key);
+    CHECK(canonical(key, "true").find(std::string(key) + " = \"yes\"\n") != std::string::npos);
+    CHECK(canonical(key, "true") == canonical(key, "\"yes\""));
+    CHECK(canonical(key, "false") == canonical(key, "\"no\""));
+  }
+  CHECK(error_of("data.format = true").message.find("data.format: is a boolean; expected a") !=
+        std::string::npos);
+}
+
 TEST_CASE("a minimal job has all defaults", "[core][job]") {
   const auto job = parse_job(test::smallest_job(), "x.toml");
   REQUIRE(job);
