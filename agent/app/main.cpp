@@ -66,19 +66,11 @@ Result<AgentConfig> read_config(const AgentOptions& options) {
     if (!parsed) return parsed.error();
     from_file = with_paths_of(std::move(*parsed), *options.config_file, is_visible);
   }
-  auto config = merge_agent_config(from_file, options);
+  auto config = merge_agent_config(from_file, options, Restarts::folder());
   // With a key, the coordinator determines the name.
   if (config && config->name.empty() && config->key_file.empty())
     config->name = name_from_host(host_name());
   return config;
-}
-
-/// The Unix socket for trainers; "" if there is none. A trainer that this process starts needs no
-/// socket that others find.
-std::string trainer_socket_of(const AgentConfig& config, const std::string& trainer_command) {
-  if (!config.trainer_socket.empty() || !trainer_command.empty()) return config.trainer_socket;
-  const char* folder = std::getenv("RUNTIME_DIRECTORY");
-  return folder == nullptr || *folder == '\0' ? "" : std::string(folder) + "/trainer.sock";
 }
 
 Result<std::unique_ptr<Trainer>> external_trainer(const Job& job, const std::string& name,
@@ -141,11 +133,11 @@ TrainerFactory trainer_factory(const AgentConfig& config, const std::string& tra
                                Waker& waker) {
   const auto team = std::make_shared<Team>(threads_of(config));
   return [team, kept = std::move(kept), privacy = std::move(privacy), batch = config.batch,
-          command = trainer_command, socket = trainer_socket_of(config, trainer_command), &waker,
+          command = trainer_command, &waker,
           config](Job job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
     if (batch > 0) job.training.batch = batch;
     if (external_parameters(job.model) > 0)
-      return external_trainer(job, name, command, socket, waker);
+      return external_trainer(job, name, command, config.trainer_socket, waker);
     if (!command.empty())
       log_warning("--trainer is ignored, because job '{}' uses a built-in model", job.name);
     kept->use_path(config.data_path_of(job.name));

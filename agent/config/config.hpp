@@ -85,6 +85,8 @@ struct AgentConfig {
 
 /// User of the packaged service.
 inline constexpr const char* kServiceUser = "signet-agent";
+/// Its runtime folder.
+inline constexpr const char* kRuntimeFolder = "/run/signet-agent";
 
 /// Stands for a coordinator that is found by mDNS.
 inline constexpr std::string_view kMdns = "mdns";

@@ -257,9 +257,15 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   return options;
 }
 
-Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptions& options) {
+Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptions& options,
+                                       std::string runtime_folder) {
   AgentConfig merged = file;
   if (const auto valid = agent_options_detail::apply(options, merged); !valid) return valid.error();
+  if (runtime_folder.empty() && options.check && options.config_file == JoinOptions{}.config_file)
+    runtime_folder = kRuntimeFolder;
+  // A trainer that the agent starts needs no socket that others find.
+  if (merged.trainer_socket.empty() && options.trainer_command.empty() && !runtime_folder.empty())
+    merged.trainer_socket = runtime_folder + "/trainer.sock";
   const bool trained_elsewhere = !options.trainer_command.empty() || !merged.trainer_socket.empty();
   if (!merged.has_data() && !trained_elsewhere)
     return make_error(ErrorKind::Missing, "data.path: is not set",

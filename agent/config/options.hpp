@@ -90,8 +90,11 @@ using AgentCommand =
 /// Done. Unknown words, missing values and invalid values end with Usage.
 AgentCommand parse_agent_options(const std::vector<std::string>& arguments);
 
-/// Command line options override the file, which overrides the defaults. Fails with Malformed
-/// ("--shard: error"), like check_encryption(), or with Missing if no data path is given.
-Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptions& options);
+/// Command line options override the file, which overrides the defaults. The default socket for
+/// trainers is in `runtime_folder`, which only a service has; a check of the service's file assumes
+/// that folder. Fails with Malformed ("--shard: error"), like check_encryption(), or with Missing
+/// if there are neither data nor a way to a trainer.
+Result<AgentConfig> merge_agent_config(const AgentConfig& file, const AgentOptions& options,
+                                       std::string runtime_folder = "");
 
 }  // namespace signet

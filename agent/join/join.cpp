@@ -87,13 +87,13 @@ Status start_service() {
 
 /// Errors of the service do not affect the enrolment.
 ExitCode start_if_wanted(const JoinOptions& options, const AgentConfig& config) {
-  const std::string by_hand = "signet-agent serve --config " + options.config_file;
+  std::string by_hand = "signet-agent serve --config " + options.config_file;
   if (!config.has_data() && config.trainer_socket.empty()) {
     log_warning(
-        "no training data are configured; set data.path in {}, then start the agent with "
-        "`{}`. To use your own training program instead, add --trainer COMMAND to that command",
-        options.config_file, by_hand);
-    return ExitCode::Done;
+        "no training data are configured, so this board can only train with a program of your own "
+        "(docs/trainer.md); for other jobs, set data.path in {}, then restart the agent",
+        options.config_file);
+    by_hand += " --trainer COMMAND";
   }
   // The service only reads its default configuration file.
   const bool of_service = options.config_file == JoinOptions{}.config_file;

@@ -281,6 +281,27 @@ TEST_CASE("the agent's command line goes before its file and the file before the
   CHECK(merge_agent_config(file, options)->board_root == "/host");
 }
 
+TEST_CASE("a service needs no data, because it has a socket for trainers", "[agent][options]") {
+  const auto socket_of = [](const AgentConfig& file, const AgentOptions& options,
+                            const std::string& runtime_folder) {
+    const auto merged = merge_agent_config(file, options, runtime_folder);
+    return merged ? merged->trainer_socket : std::string("refused");
+  };
+  AgentConfig own_socket;
+  own_socket.trainer_socket = "/srv/own.sock";
+  CHECK(socket_of({}, {}, "/run/board") == "/run/board/trainer.sock");
+  CHECK(socket_of(own_socket, {}, "/run/board") == "/srv/own.sock");
+  AgentOptions options;
+  options.config_file = "/etc/signet/agent.toml";
+  CHECK(socket_of({}, options, "") == "refused");
+  options.check = true;
+  CHECK(socket_of({}, options, "") == "/run/signet-agent/trainer.sock");
+  options.config_file = "agent.toml";
+  CHECK(socket_of({}, options, "") == "refused");
+  options.trainer_command = "python3 train.py";
+  CHECK(socket_of({}, options, "/run/board").empty());
+}
+
 TEST_CASE("an agent without a data path, or with a wrong option, is refused", "[agent][options]") {
   const auto missing = merge_agent_config({}, {});
   REQUIRE_FALSE(missing);
