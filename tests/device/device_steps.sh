@@ -258,7 +258,13 @@ step_trainer() {
   install_from_debian python3-numpy
   inside systemctl stop board-2 2>/dev/null || true
   mkdir -p "$device_disk/opt/signet-trainer"
-  commands_of docs/trainer.md program >"$device_disk/opt/signet-trainer/train.py"
+  {
+    say 'import os, tempfile; tempfile.TemporaryFile(dir=os.environ["HOME"]).close()'
+    commands_of docs/trainer.md program
+  } >"$device_disk/opt/signet-trainer/train.py"
+  inside sed -i '/^path = /d' /etc/signet/agent.toml
+  inside systemctl restart signet-agent
+  expect "a board without data fails the check" inside signet-agent serve --config /etc/signet/agent.toml --check
   commands_of docs/trainer.md run | sed -n '/^cat /,/^END$/p; /signet.save/p' >"$device_disk/root/line.sh"
   inside "${python[@]}" bash -euc 'cd /srv; . ~/line.sh; chmod 644 start.safetensors
     sed -e "s/^agents = .*/agents = 1/" -e "s#^start = .*#start = \"/srv/start.safetensors\"#" line.toml >/etc/signet/job.toml'

@@ -176,7 +176,8 @@ class OwnFleet:
 
     def start_service(self, board: str, command: str) -> None:
         """Runs a trainer as signet-trainer.service does: with its variables, and again when it ends."""
-        unit = (ROOT / "agent/deploy/signet-trainer.service").read_text()
+        unit = (ROOT / "agent/deploy/signet-trainer.service").read_text().replace("%S", str(self.folder / board))
+        (self.folder / board / re.findall(r"^StateDirectory=(.*)$", unit, re.MULTILINE)[0]).mkdir(exist_ok=True)
         variables = dict(re.findall(r"^Environment=(\w+)=(.*)$", unit, re.MULTILINE))
         loop = f"trap 'kill $!; exit' TERM; while :; do {command} & wait $!; sleep 0.2; done"
         self.start(f"{board}-trainer", "sh", "-c", loop, BOARD=board, SIGNET_TRAINER=f"{self.sockets}/{board}",

@@ -15,6 +15,8 @@ if(NOT CMAKE_CROSSCOMPILING)
     guides_test.sh)
   signet_add_script("tidy: purging a package deletes the files that its service made, and no others"
     purge_test.sh ${signet_packages_dir} SLOW)
+  signet_add_script("tidy: an upgrade restarts the agent, its trainer and its other services, and an installation none"
+    upgrade_test.sh ${signet_packages_dir})
   signet_add_script("tidy: a complete test run fails if a test is skipped for an unexpected reason"
     skips_test.sh)
   signet_add_script("tidy: ./dev test builds and runs the quick suite, a folder, or all tests"
@@ -24,7 +26,7 @@ if(NOT CMAKE_CROSSCOMPILING)
       lint_test.sh SLOW)
     signet_add_script("tidy: a version counts commits, and packages of later ones are later for dpkg"
       version_test.sh)
-    signet_add_script("tidy: a release has the files of all architectures with checksums, and the version of its tag"
+    signet_add_script("tidy: a release has the files of all architectures with checksums, the version of its tag, and small agents"
       release_test.sh)
     signet_add_script("tidy: each group of CI is a job, and fails unless all its steps pass"
       ci_test.sh SLOW)

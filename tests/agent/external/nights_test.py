@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import importlib.util
+import json
 import sys
 import unittest
 from pathlib import Path
@@ -34,6 +35,24 @@ class Nights(unittest.TestCase):
                     rounds = [number for number, target in fleet.rounds_of(board) if target == 10 * night]
                     self.assertEqual(rounds[:ROUNDS], list(range(ROUNDS)), board)
             self.assertNotIn("anomaly", (fleet.folder / "coordinator.log").read_text())
+
+    def test_a_service_without_data_trains_with_a_trainer_that_has_a_home(self) -> None:
+        with OwnFleet(PROGRAMS) as fleet:
+            (fleet.folder / "shed").mkdir()
+            token = json.loads(fleet.signet("token", "--name", "shed", "--json"))["token"]
+            fleet.run("signet-agent", "join", token, "--config", "shed/agent.toml", "--no-start")
+            fleet.agents["shed"] = fleet.start("shed", "signet-agent", "serve", "--config", "shed/agent.toml",
+                                               RUNTIME_DIRECTORY=fleet.sockets,
+                                               STATE_DIRECTORY=str(fleet.folder / "shed"))
+            fleet.start_service("shed", f'touch "$HOME/cache" && SIGNET_TRAINER={fleet.sockets}/trainer.sock '
+                                        f"exec {sys.executable} train.py 10 0")
+            fleet.write_job(10, ROUNDS)
+            wait_for(lambda: [board["state"] for board in fleet.ask("agents")["agents"]] == ["idle"]
+                     or fleet.agents["shed"].poll(), "the board")
+            self.assertIsNone(fleet.agents["shed"].poll())
+            fleet.train(1)
+            self.assertEqual([number for number, _ in fleet.rounds_of("shed")][-1], ROUNDS - 1)
+            self.assertTrue((fleet.folder / "shed/signet-trainer/cache").exists())
 
     def received_in(self, fleet: OwnFleet, number: int) -> int:
         """The bytes that the proxy counts in a run. The coordinator must report the same."""

@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# upgrade_test.sh FOLDER: runs FOLDER/agent/postinst with stand-ins for systemd's commands, which note their arguments.
+set -euo pipefail
+
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+mkdir "$scratch"/{bin,systemd,signet-agent}
+sed "s#/run/systemd/system#$scratch/systemd#; s#/var/lib/#$scratch/#; s#/etc/signet/#$scratch/#" "$1/agent/postinst" >"$scratch/postinst"
+: >"$scratch/agent.toml"
+
+# The check of a board without data passes only with the service's runtime folder.
+cat >"$scratch/bin/systemctl" <<'END'
+#!/bin/sh
+echo "$*" >>"$CALLS"
+case ${0##*/}:$* in
+  systemctl:*ActiveState*) echo active ;;
+  systemctl:*ExecStart*) echo '{ path=agent ; argv[]=agent serve --config /srv/board.toml ; ignore_errors=no }' ;;
+  setpriv:*) [ "${RUNTIME_DIRECTORY:-}" = /run/signet-agent ] || exit 3 ;;
+esac
+END
+chmod +x "$scratch/bin/systemctl"
+for name in deb-systemd-invoke systemd-sysusers setpriv; do ln -s systemctl "$scratch/bin/$name"; done
+
+restarted() { # EARLIER_VERSION
+  : >"$scratch/calls"
+  CALLS=$scratch/calls PATH=$scratch/bin:$PATH sh "$scratch/postinst" configure "$1"
+  sed -n 's/^try-restart //p' "$scratch/calls" | xargs
+}
+
+diff <(echo 'signet-agent.service signet-trainer.service signet-predict@*.service signet-record@*.service') <(restarted 0.4.1)
+diff <(echo) <(restarted '')
