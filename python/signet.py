@@ -5,6 +5,7 @@ copied anywhere. docs/trainer.md describes its use and the protocol.
 """
 from __future__ import annotations
 
+import functools
 import hashlib
 import inspect
 import json
@@ -17,6 +18,7 @@ import warnings
 from collections.abc import Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NoReturn, Optional, Sequence
 from typing import Tuple, Union
 
@@ -316,8 +318,12 @@ def _refuse(why: str) -> NoReturn:
     raise ValueError(why)
 
 
-def _warn(text: str) -> None:
-    warnings.warn("signet: " + text, stacklevel=3)
+def _listed(names: Sequence[str]) -> str:
+    return ", ".join(names[:5]) + (", ..." if names[5:] else "")
+
+
+def _warn(text: str, stacklevel: int = 3) -> None:
+    warnings.warn("signet: " + text, stacklevel=stacklevel)
 
 
 def board() -> Tuple[int, int]:
@@ -350,6 +356,7 @@ def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_
                       evaluate=learner.evaluate if learner.held_out else None,
                       held_out=len(learner.held_out or ()))
     trainer._learner = learner
+    _warn_of_buffers(model)
     return trainer.run(rounds)
 
 
@@ -378,6 +385,7 @@ class _Learner:
         _materialise(model, data)
         self._torch, self._model, self._loss = torch, model, loss
         self.data, self.held_out, self.weights = data, held_out, _Weights(model)
+        self._choose_target_argument()
         self._fixed = _fixed_modules(model)
         if len(data) == 1:
             self._fixed += _norms(model).values()
@@ -386,6 +394,23 @@ class _Learner:
         self._merged: Optional[dict[str, Array]] = None  # None: the run does not merge
         self._other_buffers = {name: buffer.clone() for name, buffer in model.named_buffers()
                                if buffer.is_floating_point() and not name.endswith(_STATISTICS)}
+
+    def _choose_target_argument(self) -> None:
+        """A model that computes its own loss needs the targets. Others do not get them, because
+        their outputs might change."""
+        def gives_loss(argument: Optional[str]) -> bool:
+            self.data.target_argument = argument
+            # If neither way works, the first gradient raises the same error again.
+            with _keeping_modes(self._model), suppress(Exception):
+                self._model.eval()
+                indices = np.arange(min(2, len(self.data)))
+                return self._loss_of(*self.data.forward(self._model, indices)).numel() == 1
+            return False
+
+        name = self.data.argument_for_targets(self._model)
+        needs_targets = name and not gives_loss(None) and gives_loss(name)
+        for samples in filter(None, (self.data, self.held_out)):
+            samples.target_argument = name if needs_targets else None
 
     def connect(self) -> None:
         """Forgets the names and statistics of an earlier connection."""
@@ -465,8 +490,12 @@ class _Learner:
         return Part(self.weights.gradient(), float(value.detach()), len(indices))
 
     def _loss_of(self, outputs: Any, targets: Any) -> torch.Tensor:
-        takes_tensor = (getattr(self._loss, "__module__", None) or "").startswith("torch.nn.")
-        return self._loss(_main_output(outputs) if takes_tensor else outputs, targets)
+        function = self._loss.func if isinstance(self._loss, functools.partial) else self._loss
+        takes_tensor = (getattr(function, "__module__", None) or "").startswith("torch.nn.")
+        value = self._loss(_main_output(outputs) if takes_tensor else outputs, targets)
+        if value is None:
+            _refuse("the loss is None; to compute it in forward(), take the targets there as `labels`")
+        return value
 
     def evaluate(self, parameters: Array) -> Score:
         """Loss and, for classes, correct answers on the held-out samples."""
@@ -474,7 +503,8 @@ class _Learner:
         self.weights.set(parameters)
         self._use_merged()
         count, total = len(self.held_out), 0.0
-        accuracy = _Accuracy(getattr(self._loss, "ignore_index", -100))
+        ignored = getattr(self._loss, "ignore_index", -100)
+        accuracy = _Accuracy(getattr(self._loss, "keywords", {}).get("ignore_index", ignored))
         with _keeping_modes(self._model), self._torch.no_grad():
             self._model.eval()
             for part in np.array_split(np.arange(count), count // 256 + 1):
@@ -566,6 +596,7 @@ def _array(tensor: torch.Tensor) -> Array:
 def _assign(tensor: torch.Tensor, values: Array) -> None:
     import torch
     tensor.detach().copy_(torch.from_numpy(values).reshape(tensor.shape))
+    torch.clear_autocast_cache()  # torch.autocast would go on using its copy of the old values
 
 
 def _json_values(tensor: torch.Tensor) -> list[Optional[float]]:
@@ -631,6 +662,17 @@ def _norms(model: torch.nn.Module) -> dict[str, Any]:
 def _statistics(model: torch.nn.Module) -> dict[str, torch.Tensor]:
     return {_plain(f"{name}.{kind}".lstrip(".")): getattr(norm, kind)
             for name, norm in _norms(model).items() for kind in _STATISTICS}
+
+
+def _warn_of_buffers(model: torch.nn.Module, loaded: Iterable[torch.Tensor] = ()) -> None:
+    """Names the buffers that a state_dict has, but a model file lacks."""
+    state, known = model.state_dict(), set(map(id, loaded))
+    names = [_plain(name) for name, buffer in model.named_buffers() if name in state
+             and id(buffer) not in known and not name.endswith((*_STATISTICS, "num_batches_tracked"))]
+    if names:
+        _warn(f"the model file does not hold these buffers: {_listed(names)}. They must have the same "
+              "values on all boards and wherever you load the model; if they are random, call "
+              "torch.manual_seed before you create the model (docs/trainer.md)", stacklevel=4)
 
 
 def _describe_statistics(model: torch.nn.Module) -> list[dict[str, Any]]:
@@ -738,6 +780,7 @@ class _Samples:
         self._target, self._collate = target, _collate
         self._chances: Optional[Array] = None
         self._arguments: Optional[list[inspect.Parameter]] = None
+        self.target_argument: Optional[str] = None  # the argument of forward() that gets the targets
         sampler: Any = None
         if isinstance(data, utils.DataLoader):
             if data.batch_sampler is None:
@@ -745,6 +788,7 @@ class _Samples:
             sampler = getattr(data.batch_sampler, "sampler", None)
             if sampler is None:
                 sampler = [index for batch in data.batch_sampler for index in batch]
+            _initialise_worker(data)
             data, self._collate = data.dataset, data.collate_fn
         if isinstance(data, utils.IterableDataset) or not hasattr(data, "__getitem__"):
             data, sampler = _read_stream(data), None
@@ -788,6 +832,13 @@ class _Samples:
             return _map(lambda column: _as_tensor(column[chosen]), self._data)
         return self._collate([self._data[int(index)] for index in chosen])
 
+    def argument_for_targets(self, model: torch.nn.Module) -> Optional[str]:
+        """The argument by which forward() could take the targets."""
+        arguments = _arguments_of(model)
+        named = [a.name for a in arguments if a.name in (self._target, *_TARGET_KEYS)]
+        takes_any = any(a.kind == a.VAR_KEYWORD for a in arguments)
+        return named[-1] if named else (self._target or "labels") if takes_any else None
+
     def forward(self, model: torch.nn.Module, indices: Array) -> Tuple[Any, Any]:
         """The model's outputs for these samples, and their targets."""
         import torch
@@ -802,8 +853,9 @@ class _Samples:
         if self._arguments is None:
             self._arguments = _arguments_of(model)
         inputs, targets = self._split(self._batch(indices))
-        return (_call(model, self._arguments, _map(convert, inputs)),
-                _map(lambda value: convert(value, torch.int64), targets))
+        targets = _map(lambda value: convert(value, torch.int64), targets)
+        more = {self.target_argument: targets} if self.target_argument else {}
+        return _call(model, self._arguments, _map(convert, inputs), more), targets
 
     def _split(self, batch: Any) -> Tuple[Any, Any]:
         if isinstance(batch, Mapping):
@@ -880,6 +932,21 @@ def _collate(samples: Any) -> Any:
     return stack(samples)
 
 
+def _initialise_worker(loader: Any) -> None:
+    """This process reads the samples, so it is set up as the loader's only worker."""
+    import torch
+    from torch.utils.data._utils import worker
+    if loader.worker_init_fn is None or loader.num_workers == 0:
+        return
+    # PyTorch has no public way to set what get_worker_info() returns.
+    worker._worker_info = SimpleNamespace(id=0, num_workers=1, seed=torch.initial_seed(),
+                                          dataset=loader.dataset)
+    try:
+        loader.worker_init_fn(0)
+    finally:
+        worker._worker_info = None
+
+
 def _read_stream(stream: Iterable[Any]) -> list[Any]:
     samples, size = [], 0
     for sample in stream:
@@ -900,27 +967,30 @@ def _arguments_of(model: torch.nn.Module) -> list[inspect.Parameter]:
     return list(inspect.signature(forward).parameters.values())
 
 
-def _call(model: torch.nn.Module, arguments: Sequence[inspect.Parameter], inputs: Any) -> Any:
-    """Passes several inputs in the way that forward() declares them."""
+def _call(model: torch.nn.Module, arguments: Sequence[inspect.Parameter], inputs: Any,
+          more: Mapping[str, Any]) -> Any:
+    """Passes several inputs in the way that forward() declares them, and `more` by name."""
+    call = functools.partial(model, **more)
+    arguments = [argument for argument in arguments if argument.name not in more]
     kinds = {argument.kind for argument in arguments}
     if type(inputs) in (tuple, list) and (len(arguments) >= len(inputs)
                                           or inspect.Parameter.VAR_POSITIONAL in kinds):
-        return model(*inputs)
+        return call(*inputs)
     if not isinstance(inputs, dict):
-        return model(inputs)
+        return call(inputs)
     named = {a.name: inputs[a.name] for a in arguments if a.name in inputs}
     tensors = {key: value for key, value in inputs.items() if _is_array(value) and key not in _ID_KEYS}
     missing = [a.name for a in arguments if a.name not in inputs and a.default is a.empty
                and a.kind not in (a.VAR_POSITIONAL, a.VAR_KEYWORD)]
     if not missing and inspect.Parameter.VAR_KEYWORD in kinds:
-        return model(**{**tensors, **named})
+        return call(**{**tensors, **named})
     if not missing and named:
-        return model(**named)
+        return call(**named)
     if len(missing) <= 1 and not named:
         if len(tensors) == 1 and missing not in (["batch"], ["sample"]):
-            return model(*tensors.values())
+            return call(*tensors.values())
         if not type(model).__module__.startswith("torch.nn."):
-            return model(inputs)
+            return call(inputs)
     _refuse(f"a batch has the inputs {list(inputs)}, but forward() takes "
             f"{[a.name for a in arguments]}; use the same names in both")
 
@@ -928,10 +998,11 @@ def _call(model: torch.nn.Module, arguments: Sequence[inspect.Parameter], inputs
 # --- PyTorch: accuracy ----------------------------------------------------------------------------
 
 def _main_output(outputs: Any) -> Any:
-    """The logits among several outputs, or else the first one."""
+    """The logits among several outputs, or else the first one that is no single number, as a loss is."""
     if isinstance(outputs, Mapping):
-        return outputs.get("logits", next(iter(outputs.values())))
-    return getattr(outputs, "logits", outputs[0] if isinstance(outputs, (tuple, list)) else outputs)
+        outputs = outputs.get("logits", list(outputs.values()))
+    outputs = getattr(outputs, "logits", outputs)
+    return next(filter(_is_array, outputs), outputs[0]) if isinstance(outputs, (tuple, list)) else outputs
 
 
 class _Accuracy:
@@ -1008,6 +1079,7 @@ def save(model: Union[torch.nn.Module, Array], path: str) -> int:
         tensors = {"parameters": model}
     else:
         tensors = {name: _array(tensor) for name, tensor in _trained(model).items()}
+        _warn_of_buffers(model)
         buffers = _describe_statistics(model)
         if buffers:  # not as tensors, which older coordinators would take for parameters
             header["__metadata__"]["signet_tensors"] = json.dumps({"buffers": buffers})
@@ -1048,6 +1120,7 @@ def load(path: str, model: Optional[torch.nn.Module] = None, *, data: Any = None
         matched = _match(path, {name: values.shape for name, values in tensors.items()}, model)
         for name, tensor in matched.items():
             _assign(tensor, tensors[name])
+    _warn_of_buffers(model, matched.values())
     loaded = set(map(id, matched.values()))
     if data is not None:
         _compute_statistics(model, list(_norms(model).values()), _Samples(data, target), 64)
@@ -1096,8 +1169,7 @@ def _match(source: str, shapes: Mapping[str, Sequence[int]],
     problems = {"the file lacks": [name for name, p in trained.items() if id(p) not in found],
                 "the model lacks": [name for name in shapes if name not in matched]}
     if any(problems.values()):
-        lists = "; ".join(f"{what} {', '.join(names[:5])}{', ...' if names[5:] else ''}"
-                          for what, names in problems.items() if names)
+        lists = "; ".join(f"{what} {_listed(names)}" for what, names in problems.items() if names)
         _refuse(f"{source}: {lists}; use the model of this file, with the same parts frozen")
     for name, tensor in matched.items():
         _check_shape(source, name, shapes[name], tensor)

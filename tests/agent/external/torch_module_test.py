@@ -1,13 +1,17 @@
 """The PyTorch part of python/signet.py, without an agent."""
 
 import copy
+import functools
 import os
 import sys
 import tempfile
+import types
 import unittest
+import warnings
 
 try:
     import torch
+    from torch.nn.utils import prune
 except ImportError:
     print("PyTorch is not installed")
     sys.exit(4)
@@ -26,8 +30,8 @@ def learner_of(model, data, loss=F.cross_entropy):
     return signet._Learner(model, loss, signet._Samples(data), signet._Samples(data))
 
 
-def gradient_of(model, data, steps=1):
-    learner = learner_of(model, data)
+def gradient_of(model, data, steps=1, loss=F.cross_entropy):
+    learner = learner_of(model, data, loss)
     parts = signet._parts_of(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, steps, 0.1)))
     return torch.stack([torch.from_numpy(part.gradient) for part in parts]).mean(0)
 
@@ -35,6 +39,47 @@ def gradient_of(model, data, steps=1):
 class TwoInputs(torch.nn.Linear):
     def forward(self, left, right):
         return super().forward(torch.cat([left, right], 1)), "more"
+
+
+class OwnLoss(nn.Linear):
+    """Computes its loss if it gets labels. `pack` makes the outputs of the loss and the logits."""
+
+    def __init__(self, pack):
+        super().__init__(5, 2)
+        self.pack = pack
+
+    def forward(self, features, labels=None):
+        logits = super().forward(features)
+        return self.pack(None if labels is None else F.cross_entropy(logits, labels), logits)
+
+
+class Wrapper(nn.Sequential):
+    def forward(self, *inputs, **named):
+        return self[0](*inputs, **named)
+
+
+def as_object(loss, logits):
+    return types.SimpleNamespace(loss=loss, logits=logits)
+
+
+def as_dict(loss, logits):
+    return {"logits": logits} if loss is None else {"loss": loss, "logits": logits}
+
+
+def as_tuple(loss, logits):
+    return (logits,) if loss is None else (loss, logits)
+
+
+def plain_gradient(model, loss=F.cross_entropy):
+    value = loss(F.linear(X, *model.parameters()), Y)
+    return torch.cat([gradient.ravel() for gradient in torch.autograd.grad(value, model.parameters())])
+
+
+def warnings_of(function, *arguments, **named):
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        function(*arguments, **named)
+    return [str(warning.message) for warning in caught if "signet" in str(warning.message)]
 
 
 class Modules(unittest.TestCase):
@@ -52,6 +97,81 @@ class Modules(unittest.TestCase):
                 (two, D.TensorDataset(X[:, :2], X[:, 2:], Y)), (two, ({"right": X[:, 2:], "left": X[:, :2]}, Y))]):
             with self.subTest(number):
                 torch.testing.assert_close(gradient_of(model, data), expected)
+
+    def test_a_model_may_compute_its_own_loss(self):
+        for number, (model, loss) in enumerate([
+                (OwnLoss(as_object), lambda o, t: o.loss), (OwnLoss(as_dict), lambda o, t: o["loss"]),
+                (OwnLoss(as_tuple), lambda o, t: o[0]), (Wrapper(OwnLoss(as_object)), lambda o, t: o.loss)]):
+            for data in (X, Y), {"features": X, "labels": Y}, {"features": X, "label": Y}:
+                with self.subTest(number):
+                    torch.testing.assert_close(gradient_of(model, data, loss=loss), plain_gradient(model))
+                    learner = learner_of(model, data, loss)
+                    score, logits = learner.evaluate(learner.weights.get()), F.linear(X, *model.parameters())
+                    self.assertEqual(score.correct, (logits.argmax(1) == Y).sum())
+                    self.assertAlmostEqual(score.loss, float(F.cross_entropy(logits, Y).detach()), 5)
+        with self.assertRaisesRegex(ValueError, "the loss is None.*labels"):
+            gradient_of(nn.Linear(5, 2), (X, Y), loss=lambda o, t: None)
+
+    def test_a_model_gets_no_targets_unless_the_loss_needs_that(self):
+        model = OwnLoss(lambda loss, logits: logits if loss is None else 0 * logits)
+        torch.testing.assert_close(gradient_of(model, {"features": X, "labels": Y}), plain_gradient(model))
+        with self.assertRaisesRegex(ZeroDivisionError, "division"):
+            gradient_of(model, (X, Y), loss=lambda o, t: 1 / 0)
+
+    def test_a_partial_loss_gets_the_logits_and_may_ignore_labels(self):
+        model, smooth = OwnLoss(as_dict), functools.partial(F.cross_entropy, label_smoothing=0.3)
+        torch.testing.assert_close(gradient_of(model, (X, Y), loss=smooth), plain_gradient(model, smooth))
+        learner = learner_of(nn.PReLU(init=1), (torch.tensor([[0.0, 1.0]]).repeat(40, 1), Y),
+                             functools.partial(F.cross_entropy, ignore_index=0))
+        self.assertEqual(learner.evaluate(learner.weights.get()).correct, 40)
+
+    def test_a_loader_with_workers_is_initialised_as_one_of_them(self):
+        def open_rows(worker):
+            info = D.get_worker_info()
+            info.dataset.tensors = X[worker::info.num_workers], Y
+
+        model = nn.Linear(5, 2)
+        for workers, inputs in (2, X * 0), (0, X):
+            loader = D.DataLoader(D.TensorDataset(inputs, Y), num_workers=workers,
+                                  worker_init_fn=open_rows if workers else self.fail)
+            torch.testing.assert_close(gradient_of(model, loader), plain_gradient(model))
+        self.assertIsNone(D.get_worker_info())
+
+    def test_autocast_uses_the_parameters_of_each_round(self):
+        learner = learner_of(nn.Linear(5, 2), (X, Y))
+        rounds = [torch.randn(12).numpy() for _ in range(3)]
+
+        def results(parameters):
+            return (learner.evaluate(parameters).loss,
+                    [part.gradient.tolist() for part in learner.gradient(parameters, signet.Round(0, 9, 64, 4, 1, 0))],
+                    learner.gradient(parameters, signet.Round(0, 9, 64, 4, 3, 0.5)).gradient.tolist())
+
+        with torch.autocast("cpu", torch.bfloat16, cache_enabled=False):
+            expected = list(map(results, rounds))
+        with torch.autocast("cpu", torch.bfloat16):
+            self.assertEqual(list(map(results, rounds)), expected)
+
+    def test_buffers_that_the_file_lacks_are_named(self):
+        model = nn.Sequential(nn.Linear(5, 5), nn.BatchNorm1d(5), nn.Linear(5, 2))
+        model.register_buffer("ramp", torch.arange(5), persistent=False)
+        with tempfile.NamedTemporaryFile() as file:
+            calls = [functools.partial(signet.save, model, file.name), functools.partial(signet.load, file.name, model),
+                     functools.partial(signet.train, model, F.cross_entropy, (X, Y), rounds=0)]
+            self.assertEqual([warnings_of(call) for call in calls], [[]] * 3)
+            model.register_buffer("order", torch.randperm(5))
+            prune.random_unstructured(model[0], "weight", 0.5)
+            for call in calls:
+                [warning] = warnings_of(call)
+                self.assertRegex(warning, r"buffers: order, 0\.weight_mask\. .*manual_seed")
+
+    def test_a_buffer_that_the_file_has_is_loaded_in_silence(self):
+        saved, loaded = nn.Linear(5, 2), nn.Linear(5, 2)
+        saved.scale = nn.Parameter(torch.randn(5))
+        loaded.register_buffer("scale", torch.zeros(5))
+        with tempfile.NamedTemporaryFile() as file:
+            signet.save(saved, file.name)
+            self.assertEqual(warnings_of(signet.load, file.name, loaded), [])
+        torch.testing.assert_close(loaded.scale, saved.scale.detach())
 
     def test_unclear_data_get_a_remedy(self):
         for data, remedy in [({"a": X, "b": Y}, "target="), ([(X[0], 0), (X[1, :3], 1)] * 20, "collate_fn"),
