@@ -42,10 +42,13 @@ printf '%b\n' "$apt_update"
 END
 chmod +x "$scratch/bin/apt-get"
 ln -s apt-get "$scratch/bin/dpkg-deb"
+declare -A agent_bytes=([amd64]=100 [arm64]=100 [armhf]=100 [armv6]=100)
 run_cross() {
+  local name=signet-$built-linux-$1
   say "step: cross $*"
-  mkdir -p "$root/build/packages/$1"
-  say "$1" >"$root/build/packages/$1/signet-$built-linux-$1.tar.gz"
+  mkdir -p "$root/build/packages/$1" "$scratch/$name/libexec"
+  truncate -s "${agent_bytes[$1]}" "$scratch/$name/libexec/signet-agent"
+  tar -czf "$root/build/packages/$1/$name.tar.gz" -C "$scratch" "$name"
   [[ $1 == armv6 ]] || say "$1" | tee "$root/build/packages/$1"/signet{,-agent,-coordinator}"_${built}_$1.deb" >/dev/null
 }
 run_image() {
@@ -80,6 +83,20 @@ for answer in 'Hit:1 InRelease' 'Get:1 InRelease\nErr:2 armel Packages\n  404  N
   expect "the number of files without armel" ${#files[@]} "$(find "$root/build/dist" -type f | wc -l)"
 done
 apt_update='Hit:1 InRelease\nErr:2 armel Packages\n  Connection failed' expect_refusal 'is the network there' run_release
+
+agent_bytes=([amd64]=$agent_bytes_max_amd64 [arm64]=$agent_bytes_max_board [armhf]=100 [armv6]=9000000)
+run_release >/dev/null
+for arch in amd64 arm64; do
+  bytes=$((++agent_bytes[$arch]))
+  if said=$(run_release --no-tests 2>&1); then fail "an agent of $bytes bytes was released for $arch"; fi
+  expect "refusals of the size" 1 "$(grep -c "agent for $arch has $bytes bytes, more than its budget of $((bytes - 1))" <<<"$said")"
+  [[ ! -e $root/build/dist ]] || fail "a refused release has left build/dist"
+  agent_bytes[$arch]=100
+done
+mkdir -p "$scratch/unpacked/usr/bin"
+truncate -s 9000000 "$scratch/unpacked/usr/bin/signet-agent"
+said=$(PATH=$scratch/bin:$PATH apt_update='' check_agent agent.deb "$scratch/unpacked")
+expect "what ./dev cross says of a large agent" "  signet-agent: program of 9000000 bytes" "$said"
 
 expect_refusal "the tag is 'v9.9.9', .* tag it as v$built" run_release v9.9.9
 expect_refusal "the tag is ''" run_release ''

@@ -3,8 +3,6 @@
 : "${root:?}"
 
 readonly package_names='signet-agent signet-coordinator signet'
-# Limit of the size of the stripped agent. On x86-64 it has the vote kernels of three instruction sets.
-readonly agent_bytes_max_board=5700000 agent_bytes_max_amd64=7000000
 # Limit of the rating by systemd-analyze security, times ten: 0 is best, 100 worst.
 readonly exposure_max=15
 
@@ -32,7 +30,7 @@ zlib1g       1:1.2.13
 sum_of_contents() { # ARCH
   {
     find "$root"/build/"$1"/{agent,coordinator,cli} -maxdepth 1 -type f -name 'signet*' -perm -u+x
-    find "$root"/{agent,coordinator,cli}/deploy "$root"/cmake "$root"/jobs "$root"/python -type f
+    find "$root"/{agent,coordinator,cli}/deploy "$root"/{cmake,jobs,python,docs,README.md} -type f
     say "$root/build/$1/CPackConfig.cmake"
     say "$root/build/$1/core/platform/signet_launcher"
     say "$root/build/sysroot-$1/.packages"
@@ -117,11 +115,7 @@ describe_package() { # DEB
 }
 
 check_agent() { # DEB UNPACKED
-  local bytes most=$agent_bytes_max_board
-  if [[ $(dpkg-deb -f "$1" Architecture) == amd64 ]]; then most=$agent_bytes_max_amd64; fi
-  bytes=$(stat -c %s "$2/usr/bin/signet-agent")
-  say "  signet-agent: program of $bytes bytes"
-  ((bytes <= most)) || fail "the agent's program has $bytes bytes, more than $most"
+  say "  signet-agent: program of $(stat -c %s "$2/usr/bin/signet-agent") bytes"
   if dpkg-deb -f "$1" Depends | grep -qE 'sqlite|curl|http'; then
     fail "the agent depends on more than a board needs: $(dpkg-deb -f "$1" Depends)"
   fi
@@ -129,7 +123,7 @@ check_agent() { # DEB UNPACKED
 
 # Checks that a package has exactly the expected files: dpkg would install one without its unit.
 check_contents() { # NAME UNPACKED
-  local file wanted=("usr/bin/$1" "usr/share/man/man1/$1.1.gz" "usr/share/doc/$1/"{copyright,NOTICE.gz}
+  local file wanted=("usr/bin/$1" "usr/share/man/man1/$1.1.gz" "usr/share/doc/$1/"{copyright,NOTICE.gz,docs/boards.md}
     "usr/share/bash-completion/completions/$1" "usr/share/zsh/vendor-completions/_$1")
   case $1 in
     signet-*) wanted+=("usr/lib/systemd/system/$1.service" "usr/lib/sysusers.d/$1.conf"

@@ -2,6 +2,10 @@
 # ./dev version and ./dev release. Sourced by ./dev, which sets root.
 : "${root:?}" "${package_names:?}" "${image_names:?}" "${image_architectures:?}"
 
+# The budget for the size of the stripped agent; a library that is needed may raise it. On x86-64, the agent has the vote
+# kernels of three instruction sets.
+readonly agent_bytes_max_board=5700000 agent_bytes_max_amd64=7000000
+
 # The version of cmake/SignetVersion.cmake, without CMake, which may only be installed in build/rootfs-bookworm.
 version_of_commit() {
   [[ $(git -C "$root" rev-parse --is-shallow-repository 2>/dev/null) == false ]] ||
@@ -55,6 +59,18 @@ has_armel() {
   ((code == 0))
 }
 
+# Only a release has this limit, because the size also depends on a user's compiler and libraries. The archive has the same
+# program as the package. That of armv6 also contains libm, and has no budget.
+check_agent_size() { # VERSION ARCH
+  local name=signet-$1-linux-$2 bytes most=$agent_bytes_max_board
+  [[ $2 != armv6 ]] || return 0
+  if [[ $2 == amd64 ]]; then most=$agent_bytes_max_amd64; fi
+  bytes=$(tar -xzOf "$root/build/packages/$2/$name.tar.gz" "$name/libexec/signet-agent" | wc -c) ||
+    fail "the archive for $2 has no agent"
+  ((bytes <= most)) ||
+    fail "the agent for $2 has $bytes bytes, more than its budget of $most; make it smaller, or raise the budget in tools/dev/release.sh"
+}
+
 run_release() { # [--no-tests] [TAG]
   local version arch options=() architectures=(amd64 arm64 armhf armv6)
   if [[ ${1:-} == --no-tests ]]; then
@@ -71,7 +87,10 @@ run_release() { # [--no-tests] [TAG]
     warn "the mirrors no longer have Debian 12's armel, so this release has no archive for armv6"
     unset 'architectures[-1]'
   fi
-  for arch in "${architectures[@]}"; do run_cross "$arch" "${options[@]}"; done
+  for arch in "${architectures[@]}"; do
+    run_cross "$arch" "${options[@]}"
+    check_agent_size "$version" "$arch"
+  done
   run_image
   collect_release "$version" "${architectures[@]}"
 }
