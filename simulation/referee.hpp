@@ -39,8 +39,6 @@ class Referee {
 
   /// The coordinator has restarted with the replica `own`.
   void restarted(const Replica& own, bool power_was_cut);
-  /// Removes the votes of the open round, which agents have to repeat.
-  void forget_votes() { votes_.clear(); }
   /// The coordinator decided this for Distribution::Auto, before the first round.
   void decided_distribution(Distribution found);
 

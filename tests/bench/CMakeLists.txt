@@ -36,10 +36,8 @@ if(benchmark_FOUND)
 
   # Votes, and the float kernels beside them: one report. The ways of others are compiled once for
   # each width of vectors as well.
-  add_executable(bench_vote EXCLUDE_FROM_ALL vote_bench.cpp vote_incremental.cpp vote_memory.cpp
-    vote_others.cpp vote_threads.cpp floats_bench.cpp)
-  target_link_libraries(bench_vote PRIVATE signet_paired signet::kernels signet::core_vote signet::warnings
-    Threads::Threads)
+  add_executable(bench_vote EXCLUDE_FROM_ALL vote_bench.cpp vote_memory.cpp vote_others.cpp floats_bench.cpp)
+  target_link_libraries(bench_vote PRIVATE signet_paired signet::kernels signet::warnings)
   function(signet_add_vote_baselines bytes feature)
     set(name signet_vote_baselines${bytes})
     add_library(${name} OBJECT EXCLUDE_FROM_ALL vote_baselines.cpp)

@@ -23,22 +23,22 @@ std::vector<Row>& rows() {
   return all;
 }
 
-double now(Clock clock) {
+double now(clockid_t clock) {
   timespec t{};
-  clock_gettime(clock == Clock::Thread ? CLOCK_THREAD_CPUTIME_ID : CLOCK_MONOTONIC, &t);
+  clock_gettime(clock, &t);
   return static_cast<double>(t.tv_sec) + 1e-9 * static_cast<double>(t.tv_nsec);
 }
 
-double time_calls(const Arm& arm, std::size_t calls, Clock clock) {
-  const double start = now(clock);
+double time_calls(const Arm& arm, std::size_t calls) {
+  const double start = thread_seconds();
   for (std::size_t i = 0; i < calls; ++i) arm.function();
-  return (now(clock) - start) / static_cast<double>(calls);
+  return (thread_seconds() - start) / static_cast<double>(calls);
 }
 
 // The first call brings the arm's data in; the second tells how many calls make a repeat.
-std::size_t calls_per_repeat(const Arm& arm, Clock clock) {
+std::size_t calls_per_repeat(const Arm& arm) {
   arm.function();
-  const double once = std::max(time_calls(arm, 1, clock), 1e-8);
+  const double once = std::max(time_calls(arm, 1), 1e-8);
   return once < kShortest ? static_cast<std::size_t>(kShortest / once) + 1 : 1;
 }
 
@@ -84,19 +84,19 @@ void print_rows() {
 }  // namespace
 
 double thread_seconds() {
-  return now(Clock::Thread);
+  return now(CLOCK_THREAD_CPUTIME_ID);
 }
 
-std::vector<Timing> run_paired(const std::vector<Arm>& arms, double seconds, Clock clock) {
+std::vector<Timing> run_paired(const std::vector<Arm>& arms, double seconds) {
   std::vector<std::size_t> calls;
-  for (const Arm& arm : arms) calls.push_back(calls_per_repeat(arm, clock));
+  for (const Arm& arm : arms) calls.push_back(calls_per_repeat(arm));
   std::vector<Timing> timings(arms.size());
-  const double start = now(Clock::Wall);
-  for (std::size_t repeat = 0; repeat < kRepeatsMin || now(Clock::Wall) - start < seconds;
+  const double start = now(CLOCK_MONOTONIC);
+  for (std::size_t repeat = 0; repeat < kRepeatsMin || now(CLOCK_MONOTONIC) - start < seconds;
        ++repeat) {
     for (std::size_t i = 0; i < arms.size(); ++i) {
       const std::size_t arm = (repeat + i) % arms.size();
-      timings[arm].repeats.push_back(time_calls(arms[arm], calls[arm], clock));
+      timings[arm].repeats.push_back(time_calls(arms[arm], calls[arm]));
     }
   }
   for (std::size_t i = 0; i < arms.size(); ++i) {

@@ -29,16 +29,12 @@ struct Timing {
   std::vector<double> repeats;  ///< seconds of one call, by repeat
 };
 
-/// Thread: CPU time of the calling thread, which other programs disturb least. Wall: for arms that
-/// use more than one thread.
-enum class Clock { Thread, Wall };
-
 /// Runs the arms in turn, over and over for about `seconds` (at least 5 repeats), so that slow
 /// phases of a shared machine hit all of them alike; each repeat begins with another arm. A short
 /// arm is called several times in a row (0.3 ms together), so that it finds its data where its
-/// last call left them. Timings stand in the order of the arms.
-std::vector<Timing> run_paired(const std::vector<Arm>& arms, double seconds,
-                               Clock clock = Clock::Thread);
+/// last call left them. Timings are CPU times of the calling thread, which other programs
+/// disturb least, in the order of the arms.
+std::vector<Timing> run_paired(const std::vector<Arm>& arms, double seconds);
 
 /// CPU time of the calling thread, for benchmarks that time parts of a call themselves.
 double thread_seconds();
