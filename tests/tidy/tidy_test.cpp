@@ -39,9 +39,9 @@ std::vector<SourceFile> read_tree(const fs::path& root) {
   return tree;
 }
 
-/// The text of docs/architecture.md between `begin` and the next `end`.
-std::string part_of_architecture(const std::string& begin, const std::string& end) {
-  std::ifstream stream(fs::path(test::kSourceFolder) / "docs/architecture.md");
+/// The text of a page between `begin` and the next `end`.
+std::string part_of_page(const char* path, const std::string& begin, const std::string& end) {
+  std::ifstream stream(fs::path(test::kSourceFolder) / path);
   const std::string page{std::istreambuf_iterator<char>(stream), {}};
   const std::size_t found = page.find(begin);
   REQUIRE(found != std::string::npos);
@@ -64,8 +64,8 @@ std::set<std::string> names_after(const std::string& before, const std::string& 
 
 }  // namespace
 
-TEST_CASE("the table of modules in architecture.md lists those of the tree", "[tidy][docs]") {
-  const auto listed = names_after("\n| `", part_of_architecture("## Modules", "\n## "));
+TEST_CASE("the tables of modules in core/README.md list those of the tree", "[tidy][docs]") {
+  const auto listed = names_after("\n| `", part_of_page("core/README.md", "## Modules", "\n## "));
   std::set<std::string> missing;
   for (const SourceFile& file : read_tree(test::kSourceFolder)) {
     const std::string module = module_of(file.path), folder = fs::path(file.path).parent_path();
@@ -83,8 +83,8 @@ TEST_CASE("the table of modules in architecture.md lists those of the tree", "[t
 }
 
 TEST_CASE("architecture.md names the folders that may include core/platform", "[tidy][docs]") {
-  CHECK(names_after("`", part_of_architecture("may include `core/platform`:", ".")) ==
-        users_of_platform());
+  CHECK(names_after("`", part_of_page("docs/architecture.md",
+                                      "may include `core/platform`:", ".")) == users_of_platform());
 }
 
 TEST_CASE("the tree keeps the rules of the house", "[tidy][slow]") {
