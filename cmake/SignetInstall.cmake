@@ -29,6 +29,9 @@ endfunction()
 function(signet_install_program component program)
   file(MAKE_DIRECTORY ${signet_packages_dir}/${component})
   install(TARGETS ${program} DESTINATION bin COMPONENT ${component})
+  # Each program has the manual that its messages cite, because a machine may have only one of the packages.
+  install(DIRECTORY docs DESTINATION share/doc/${program} COMPONENT ${component})
+  install(FILES README.md DESTINATION share/doc/${program} COMPONENT ${component})
   if(NOT CMAKE_CROSSCOMPILING)
     set_target_properties(${program} PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)  # for libraries outside the system's folders
   endif()

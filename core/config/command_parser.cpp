@@ -84,7 +84,9 @@ ExitNow generated(const CLI::App& app, const std::string& what) {
   if (what == "man") return {ExitCode::Done, man_page(help)};
   if (what == "bash") return {ExitCode::Done, bash_completion(help)};
   if (what == "zsh") return {ExitCode::Done, zsh_completion(help)};
-  return usage_error(help.name, "--generate is " + quoted_text(what) + "; allowed: man, bash, zsh");
+  if (what == "markdown") return {ExitCode::Done, markdown_page(help)};
+  return usage_error(help.name,
+                     "--generate is " + quoted_text(what) + "; allowed: man, bash, zsh, markdown");
 }
 
 }  // namespace
@@ -160,10 +162,12 @@ CommandParser::CommandParser(const char* program, const char* description)
   app_->set_version_flag("--version", app_->get_name() + " " + kVersion);
   app_->add_option("--generate")
       ->type_name("WHAT")
-      ->description("Print the manual page (man) or a completion script (bash, zsh), and exit");
+      ->description(
+          "Print the manual page (man, markdown) or a completion script (bash, zsh), and exit");
   app_->require_subcommand(1);
   app_->footer("Run `" + app_->get_name() +
-               " COMMAND --help` for the options of a command, with examples.");
+               " COMMAND --help` for the options of a command, with examples.\n" +
+               manual_place(app_->get_name()));
 }
 
 CommandParser::~CommandParser() = default;

@@ -56,12 +56,20 @@ std::string command_section(const CommandHelp& command) {
 
 }  // namespace
 
+std::string manual_place(const std::string& program) {
+  return "Messages cite the manual as docs/PAGE.md. It is in the sources, and in "
+         "PREFIX/share/doc/" +
+         program + "/docs.\nPREFIX is /usr for the packages, /opt/signet for the archive, and " +
+         "/usr/local by default for CMake.";
+}
+
 std::string man_page(const ProgramHelp& program) {
   const std::string name = roff_text(program.name);
   std::string text = ".TH " + name + " 1 \"\" Signet Signet\n.nh\n.ad l\n";
   text += ".SH NAME\n" + name + " \\- " + roff_text(program.text) + "\n.SH SYNOPSIS\n";
   for (const CommandHelp& command : program.commands) text += command_usage(program, command);
-  text += bold(program.name) + " \\fIOPTION\\fR\n.SH OPTIONS\n";
+  text += bold(program.name) + " \\fIOPTION\\fR\n";
+  text += ".SH MANUAL\n" + roff_text(manual_place(program.name)) + "\n.SH OPTIONS\n";
   for (const OptionHelp& option : program.options) text += option_entry(option);
   text += ".SH COMMANDS\n";
   for (const CommandHelp& command : program.commands) text += command_section(command);

@@ -25,6 +25,12 @@ struct ProgramHelp {
   std::vector<CommandHelp> commands;
 };
 
+/// Sentences that say where the manual is installed with `program`.
+std::string manual_place(const std::string& program);
+
+/// The program's section of docs/commands.md.
+std::string markdown_page(const ProgramHelp& program);
+
 /// The first sections of a page in the format of man(7). The build appends deploy/PROGRAM.man.
 std::string man_page(const ProgramHelp& program);
 

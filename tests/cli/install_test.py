@@ -61,9 +61,18 @@ class Installed(unittest.TestCase):
     def test_each_program_has_a_manual_page_and_completion(self):
         for name in ["signet", "signet-coordinator"] + ["signet-agent"] * ON_LINUX:
             page = gzip.decompress((self.prefix / f"share/man/man1/{name}.1.gz").read_bytes()).decode()
-            self.assertRegex(page, "(?s)SH COMMANDS.*SH EXIT STATUS")
+            self.assertRegex(page, "(?s)SH MANUAL.*share/doc/.*SH COMMANDS.*SH EXIT STATUS")
             self.assertTrue((self.prefix / "share/bash-completion/completions" / name).is_file())
             self.assertEqual(len(list(self.prefix.glob(f"share/zsh/*/_{name}"))), 1)
+
+    def test_each_program_has_the_manual_where_its_help_says(self):
+        for name in ["signet", "signet-coordinator"] + ["signet-agent"] * ON_LINUX:
+            [place] = re.findall(r"PREFIX/(\S+/docs)", self.run_command(name, "--help"))
+            installed = self.prefix / place
+            self.assertEqual(installed.parent.name, name)
+            self.assertEqual({file.relative_to(installed) for file in installed.rglob("*")},
+                             {file.relative_to(ROOT / "docs") for file in (ROOT / "docs").rglob("*")})
+            self.assertIn("docs/boards.md", (installed.parent / "README.md").read_text())
 
     def test_a_simulation_trains(self):
         self.write_job()

@@ -31,6 +31,10 @@ lay_out_archive() { # ARCH FOLDER
   rm -r "$staged"/usr/share/{lintian,doc/*/{copyright,changelog.gz,NOTICE.gz}}
   find "$staged/usr/share" -type d -empty -delete
   mv "$staged/usr/share" "$2/share"
+  for component in agent coordinator; do # One copy of the manual is enough.
+    rm -r "$2/share/doc/signet-$component/docs"
+    ln -s ../signet/docs "$2/share/doc/signet-$component/docs"
+  done
   [[ -z $(find "$staged" ! -type d) ]] || fail "the archive has no place for $(find "$staged" ! -type d)"
   for component in agent coordinator; do
     for script in postinst prerm postrm; do cp "$build/packages/$component/$script" "$2/scripts/$component.$script"; done
