@@ -73,6 +73,10 @@ void look_at_configuration(const std::string& file, CheckContext& context, Findi
     return findings.push_back(
         problem_of("configuration", with_place({file}, valid.error()), ExitCode::Configuration));
   findings.push_back({"configuration", Level::Ok, file});
+  if (!config->has_data() && config->trainer_socket.empty())
+    findings.push_back({"data", Level::Warning, "none; this board can only train with a trainer",
+                        "ignore this warning if it has one (docs/trainer.md); otherwise set path "
+                        "in [data] of the configuration file"});
 }
 
 Finding look_at_keys(CheckContext& context) {
@@ -145,10 +149,6 @@ Finding look_at_own_data(const CheckContext& context, const std::string& path) {
 
 void look_at_all_data(const CheckContext& context, Findings& findings) {
   const AgentConfig& config = context.config;
-  if (!config.has_data() && config.trainer_socket.empty())
-    findings.push_back({"data", Level::Warning, "none; this board can only train with a trainer",
-                        "ignore this warning if it has one (docs/trainer.md); otherwise set path "
-                        "in [data] of the configuration file"});
   if (!config.data_path.empty()) findings.push_back(look_at_own_data(context, config.data_path));
   for (const auto& [job, path] : config.job_paths)
     findings.emplace_back(look_at_own_data(context, path)).text.insert(0, "job " + job + ": ");

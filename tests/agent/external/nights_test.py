@@ -51,7 +51,7 @@ class Nights(unittest.TestCase):
                      or fleet.agents["shed"].poll(), "the board")
             self.assertIsNone(fleet.agents["shed"].poll())
             fleet.train(1)
-            self.assertEqual([number for number, _ in fleet.rounds_of("shed")][-1], ROUNDS - 1)
+            self.assertIn((ROUNDS - 1, 1), fleet.rounds_of("shed"))
             self.assertTrue((fleet.folder / "shed/signet-trainer/cache").exists())
 
     def received_in(self, fleet: OwnFleet, number: int) -> int:
