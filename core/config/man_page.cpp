@@ -57,10 +57,9 @@ std::string command_section(const CommandHelp& command) {
 }  // namespace
 
 std::string manual_place(const std::string& program) {
-  return "Messages cite the manual as docs/PAGE.md. It is in the sources, and in "
-         "PREFIX/share/doc/" +
-         program + "/docs.\nPREFIX is /usr for the packages, /opt/signet for the archive, and " +
-         "/usr/local by default for CMake.";
+  return "Pages of the manual, such as docs/boards.md, are in PREFIX/share/doc/" + program +
+         "/docs.\nPREFIX is /usr for the packages, /opt/signet for the archive, and by default "
+         "/usr/local for CMake.";
 }
 
 std::string man_page(const ProgramHelp& program) {

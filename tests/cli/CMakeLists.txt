@@ -12,9 +12,9 @@ if(NOT CMAKE_CROSSCOMPILING)
         NEEDS signet_programs predict_file predict_log)
     endforeach()
   endfunction()
-  signet_add_cli_tests("" made_up_rows plot shells simulate)
+  signet_add_cli_tests("" commands_page made_up_rows plot shells simulate)
   signet_add_cli_tests(SLOW adapt answers checks columns curve defaults events forecast init init_logs init_pages init_property
-    outside_files stability time_axis verdict)
+    outside_files readings stability time_axis verdict)
   signet_add_script("cli: the installed programs train a fleet" install_test.py ${PROJECT_BINARY_DIR} ${CMAKE_COMMAND}
     SLOW NEEDS signet_installed signet_library)
   signet_add_cli_tests(LONG examples privacy)

@@ -72,6 +72,15 @@ run_programs() {
   say "  export PATH=$(printf '%q:' "$root"/build/dev/{cli,coordinator,agent})\$PATH"
 }
 
+run_commands() {
+  local page
+  (($# == 0)) || fail_usage "./dev commands takes nothing"
+  need_packages build dev
+  build_preset dev signet_programs
+  page=$("$root/tools/commands-page.sh" "$root/build/dev")
+  say "$page" >"$root/docs/commands.md"
+}
+
 # The commands that compile the programs, without files to write and this processor's flags.
 commands_to_check() {
   ninja -C "$root/build/release" -t commands signet-agent signet-coordinator signet |
