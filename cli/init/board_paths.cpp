@@ -62,6 +62,10 @@ bool names_recur(const Paths& paths, bool also_files, const DataFiles& files) {
 
 }  // namespace board_paths_detail
 
+bool is_named_boards(const std::string& folder) {
+  return lower_case("/" + as_folder(folder)).ends_with("/boards/");
+}
+
 std::vector<std::string> find_board_paths(const InitCommand& command, const Format* format,
                                           const Sources& sources, const DataFiles& files,
                                           Findings& findings) {
@@ -72,7 +76,7 @@ std::vector<std::string> find_board_paths(const InitCommand& command, const Form
   if (!command.boards && has_training_part(paths)) return {};
   if (format != nullptr && format->file_is_sample) std::erase_if(paths, std::not_fn(is_folder));
   for (std::string& path : paths) path = folder + path;
-  const bool named = lower_case("/" + folder).ends_with("/boards/");
+  const bool named = is_named_boards(folder);
   const bool only_folders = std::ranges::all_of(paths, is_folder);
   bool are_boards = command.boards;
   if (format == nullptr) {
@@ -93,7 +97,12 @@ std::vector<std::string> find_board_paths(const InitCommand& command, const Form
   } else {
     // The files of one board follow each other; those of several boards cover the same times.
     const auto parallel = std::ranges::count(sources.files, true, &Source::is_parallel);
-    are_boards = are_boards || named || 2 * parallel >= std::ssize(paths);
+    // A file beside folders of months may repeat some of their rows.
+    const bool is_mixed =
+        !only_folders && std::ranges::any_of(sources.files, [&](const Source& file) {
+          return folder_part(file.path) != folder;
+        });
+    are_boards = are_boards || named || (!is_mixed && 2 * parallel >= std::ssize(paths));
   }
   return are_boards ? paths : Paths();
 }

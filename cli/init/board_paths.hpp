@@ -9,6 +9,9 @@
 
 namespace signet {
 
+/// True for a folder named "boards", in any letter case.
+bool is_named_boards(const std::string& folder);
+
 /// The data of each board if command.data is the folder of all boards; else empty. docs/init.md has
 /// the rules. `format` and `sources` are what the folder has as one board; `format` is null if it
 /// has nothing. Adds a warning if it cannot be told.

@@ -138,6 +138,8 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
     const auto is_long = [](const auto& word) { return word.first.size() > kCategoryWordBytesMax; };
     if (std::ranges::any_of(column.words, is_long)) return "its texts are too long for a category";
     if (words == 0) return "it has no values";
+    if (words == 1 && 20 * column.words.begin()->second < column.cells.size())
+      return "it is nearly always empty";
     if (words > kCategoryWordsMax) return "too many different values for a category";
     if (words > 2 && kRowsPerWord * words > rows)
       return "too many different values for the number of rows";

@@ -232,7 +232,7 @@ void find_missing_numbers(TableSurvey& survey, const SurveyedColumn* label) {
   std::vector<std::vector<double>> sorted;
   for (const SurveyedColumn& column : survey.columns)
     if (column.has_numbers() && &column != label) sorted.push_back(column.sorted_values());
-  for (const int code : {-9999, -999, -200, -127}) {
+  for (const int code : {-9999, -6999, -999, -200, -127}) {
     if (!is_missing_code(code, sorted)) continue;
     survey.missing_codes.push_back(std::to_string(code));
     for (SurveyedColumn& column : survey.columns)
@@ -260,6 +260,11 @@ void find_missing_words(TableSurvey& survey, const SurveyedColumn* label) {
   if (codes.size() > kCodesMax) return;
   for (const auto& [code, rows] : codes) {
     survey.missing_codes.push_back(code);
+    if (code.find_first_of("0123456789") != std::string::npos)
+      survey.warnings.push_back(
+          quoted_text(code) +
+          " is not a number, so the job lists it in data.missing; correct such "
+          "cells if they hold readings");
     for (SurveyedColumn& column : survey.columns)
       if (&column != label) column.words.erase(code);
   }

@@ -66,7 +66,7 @@ Result<Dataset> load_training(const Job& job, const BoardPath& board, bool descr
   if (!data) return data;
   const std::string who = board.name.empty() ? "" : board.name + ": ";
   if (describes) {
-    for (const std::string& line : describe(*data, job.data.table)) log_info("{}{}", who, line);
+    for (const std::string& line : describe(*data, job.data)) log_info("{}{}", who, line);
   } else {
     log_info("{}{} samples", who, data->size());
   }

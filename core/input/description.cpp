@@ -8,6 +8,7 @@
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/derived/logarithms.hpp"
 #include "core/input/table/columns.hpp"
@@ -72,10 +73,10 @@ TextRow label_row(const Dataset& data) {
           ""};
 }
 
-std::vector<TextRow> feature_rows(const Dataset& data, const TableSpec& table) {
+std::vector<TextRow> feature_rows(const Dataset& data, const DataSpec& of_job) {
   auto ranges = data.feature_ranges();
   const DataNotes& notes = data.notes();
-  for (const std::size_t i : logarithm_places(table, notes.columns))
+  for (const std::size_t i : logarithm_places(of_job.table, notes.columns))
     for (double* end : {&ranges[i].low, &ranges[i].high})
       *end = double{signed_exp(static_cast<float>(*end))};
   const std::size_t lines =
@@ -86,8 +87,10 @@ std::vector<TextRow> feature_rows(const Dataset& data, const TableSpec& table) {
     spec.series.derive = data.derive();
     const std::vector<std::string> columns = source_columns(spec, notes.columns);
     for (std::size_t i = 0; i < std::min(columns.size(), ranges.size()); ++i)
-      rows.push_back({short_name(columns[i]), "feature", range_text(ranges[i], lines),
-                      gaps_text(ranges[i].missing)});
+      rows.push_back(
+          {short_name(columns[i]), "feature",
+           has_no_level(of_job, columns[i]) ? "only its changes" : range_text(ranges[i], lines),
+           gaps_text(ranges[i].missing)});
     return rows;
   }
   ValueRange all = ranges[0];
@@ -141,9 +144,9 @@ struct Content {
 
 }  // namespace
 
-std::vector<std::string> describe(const Dataset& data, const TableSpec& table) {
+std::vector<std::string> describe(const Dataset& data, const DataSpec& spec) {
   const DataNotes& notes = data.notes();
-  std::vector<TextRow> rows = feature_rows(data, table);
+  std::vector<TextRow> rows = feature_rows(data, spec);
   if (!data.labels().empty()) rows.insert(rows.begin(), label_row(data));
   auto targets = data.target_ranges();
   // A curve is described by its last step.

@@ -14,8 +14,8 @@ class Dataset;
 
 /// Summary of a data set for people, as a table: the role, range and missing values of each column,
 /// the number of samples of each class, and everything that was ignored. The ranges of the
-/// logarithms of `table` are given in the original units.
-std::vector<std::string> describe(const Dataset& data, const TableSpec& table = {});
+/// logarithms of `spec` are given in the original units.
+std::vector<std::string> describe(const Dataset& data, const DataSpec& spec = DataSpec());
 
 /// Sentences about ignored or changed data: lines that could not be read, with the first causes,
 /// and other remarks.

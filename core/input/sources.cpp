@@ -168,11 +168,12 @@ class Finder {
     const bool named = add_named(folder, format_.train_file, "train", Part::Train);
     const bool allowed = part != Part::Test && !(named && part == Part::Evaluation);
     if (allowed && named) note_others(folder, before);
-    if (allowed && (named || add_unnamed(folder, part))) return {};
+    const bool is_tree =
+        format_.has_columns() && !subfolder(folder, {"train/", "training/"}).empty();
+    const std::size_t levels = format_.has_columns() && !is_tree ? kDepthMax : 0;
+    if (allowed && (named || add_unnamed(folder, part, levels))) return {};
     found_.files.resize(before);
-    if (!named && format_.has_columns() && !subfolder(folder, {"train/", "training/"}).empty())
-      return add_tree(folder, part);
-    if (allowed && format_.has_columns() && add_periods(folder, part, 0)) return {};
+    if (!named && is_tree) return add_tree(folder, part);
     Error error = missing_file(
         folder + std::string(part == Part::Train ? format_.train_file : format_.test_file));
     if (!allowed || !format_.has_columns()) return error;
@@ -198,24 +199,19 @@ class Finder {
            });
   }
 
-  bool add_unnamed(const std::string& folder, Part part) {
-    const std::size_t before = found_.files.size();
-    const bool any = std::ranges::any_of(format_.endings, [&](std::string_view ending) {
-      return add_files(folder, part, [&](const std::string& name) {
-        return lower_case(name).ends_with(ending) && !is_test(lower_case(name));
-      });
-    });
-    if (any) note_others(folder, before);
-    return any;
-  }
-
-  /// Adds the tables in the folders of years, months and days.
-  bool add_periods(const std::string& folder, Part part, std::size_t depth) {
-    if (!listing(folder) || depth == kDepthMax) return false;
+  /// Adds the tables in the folders of years, months and days, `levels` deep, and those beside
+  /// them.
+  bool add_unnamed(const std::string& folder, Part part, std::size_t levels) {
+    if (!listing(folder)) return false;
     const std::size_t before = found_.files.size();
     for (const std::string& name : *listing(folder))
-      if (is_period(folder, name) && !add_unnamed(folder + name, part))
-        add_periods(folder + name, part, depth + 1);
+      if (levels > 0 && is_period(folder, name)) add_unnamed(folder + name, part, levels - 1);
+    for (const std::string_view ending : format_.endings) {
+      const auto is_wanted = [&](const std::string& name) {
+        return lower_case(name).ends_with(ending) && !is_test(lower_case(name));
+      };
+      if (add_files(folder, part, is_wanted)) break;
+    }
     if (found_.files.size() > before) note_others(folder, before);
     return found_.files.size() > before;
   }

@@ -113,8 +113,9 @@ class IntervalTable final : public Table {
   using Place = std::optional<std::uint32_t>;  // in sensors_; none if the sensor is not used
 
   Cells header_names() const {
-    const bool may_be_plain =
-        spec_.table.resamples && spec_.series.forecasts() && spec_.table.sensor_columns.empty();
+    const bool may_be_plain = spec_.table.resamples && spec_.series.forecasts() &&
+                              spec_.table.sensor_columns.empty() &&
+                              spec_.table.value_column.empty();
     return may_be_plain ? wanted_columns(reading_) : reading_columns_wanted(spec_);
   }
 
@@ -219,7 +220,8 @@ class IntervalTable final : public Table {
     }
     if (!absent.empty())
       reading_.remark("the sensors " + names_text(absent) + " are not in " + bytes_.name() +
-                      ", and count as missing values until they appear; check their names");
+                      ", and count as missing values until they appear; check their names, and "
+                      "keep sensors that cover the same time in one file");
     return {};
   }
 

@@ -85,6 +85,10 @@ Status RowParser::add(const CsvRecord& record) {
     return {};
   }
   if (is_total(record)) return {};
+  // Campbell's loggers write a line of units and one of methods, such as Avg.
+  if (below_header_ && !start_.above.empty() && start_.above[0].cells[0] == "TOA5" &&
+      !record.problem && std::ranges::none_of(record.fields, is_value))
+    return {};
   InputRow row{.line = record.line, .unfinished = record.unfinished};
   Status parsed = parse(record, row);
   if (const Status plain = reading_.options.is_followed ? forms_.judge_line() : Status(); !plain) {

@@ -94,8 +94,13 @@ std::string doubt_of_boards(const Quality& q) {
            "later rows with `signet evaluate`, or collect a longer log.";
   // A board with mostly one class can hardly beat its trivial answer.
   if (boards.judged == 0 || boards.half_are_better() || q.score.accuracy) return "";
-  return "The model beats the trivial answer on only " + std::to_string(boards.better) + of_all +
-         "; `signet agents` has the result of each.";
+  const std::string model = q.adapted_boards > 0 ? "The adapted model" : "The model";
+  if (boards.better == 0)
+    return model + " does not clearly beat the trivial answer on " +
+           (boards.judged == 1 ? "its board."
+                               : "any single board; `signet agents` has the result of each.");
+  return model + " clearly beats the trivial answer on only " + std::to_string(boards.better) +
+         of_all + "; `signet agents` has the result of each.";
 }
 
 bool is_worse_than_start(const ModelScore& score, const ModelScore& start) {

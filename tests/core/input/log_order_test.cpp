@@ -200,6 +200,14 @@ TEST_CASE("the folders of months are one log", "[core][data][order]") {
           Texts{may + "/a " + june + "/a"});
 }
 
+TEST_CASE("a table beside the folders of months hides none of them", "[core][data][order]") {
+  const TextDisk disk{{"d/2025-05/a.csv", table(10, 30)},
+                      {"d/2025-06/a.csv", table(30, 50)},
+                      {"d/faults.csv", table(0, 5)}};
+  CHECK(values_in(disk).size() == 45);
+  CHECK(found_in(disk).remarks.empty());
+}
+
 TEST_CASE("a file that may hold data is not skipped in silence", "[core][data][order]") {
   const auto remarks = [](const std::string& read, const std::string& other) {
     DataSpec spec = spec_of_x();

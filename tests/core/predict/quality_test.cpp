@@ -22,6 +22,23 @@ bool warns(const Quality& quality, const char* words) {
   return quality.warnings.size() == 1 && quality.warnings[0].find(words) != std::string::npos;
 }
 
+TEST_CASE("a warning says which model fails on which boards", "[core][predict]") {
+  const auto says = [](BoardVerdicts shared, BoardVerdicts adapted, const char* words) {
+    Quality quality;
+    quality.score.mean_error = 1;
+    quality.trivial.mean_error = 2;
+    quality.by_board = shared;
+    quality.adapted_by_board = adapted;
+    quality.adapted_boards = adapted.judged;
+    add_warnings(quality);
+    return warns(quality, words);
+  };
+  CHECK(
+      says({1, 1}, {1, 0}, "adapted model does not clearly beat the trivial answer on its board."));
+  CHECK(says({3, 0}, {}, "The model does not clearly beat the trivial answer on any single board"));
+  CHECK(says({3, 1}, {}, "The model clearly beats the trivial answer on only 1 of 3 boards"));
+}
+
 TEST_CASE("a classifier is compared with the most frequent class", "[core][predict]") {
   const Quality good = of_counts({{900, 910, 890}, {90, 90, 72}, {10, 0, 0}, {}});
   CHECK(good.trivial_answer == "always 'ok'");
