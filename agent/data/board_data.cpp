@@ -33,7 +33,7 @@ bool has_sizes_of(const Dataset& data, const DataSpec& spec) {
 
 void log_data(const std::string& path, const Dataset& data, const DataSpec& spec) {
   log_info("{}: {} samples", path, data.size());
-  for (const std::string& line : describe(data, spec.table)) log_info("  {}", line);
+  for (const std::string& line : describe(data, spec)) log_info("  {}", line);
   for (const std::string& line : reservations(data.notes())) log_warning("{}", line);
 }
 
@@ -269,9 +269,14 @@ Result<Dataset> BoardData::read() {
   needed_file_ = false;
   open_cache(spec_, sources->files);
   return_large_blocks();
-  auto data = read(*std::move(sources), files);
+  auto data = read(*sources, files);
+  while (retention_ && (data || data.error().cause == Cause::NoSamples) &&
+         retention_->widen(data ? data->size() * storage_.shards : 0, selected_since_ms_)) {
+    data = Error();  // Only one copy may be in memory.
+    data = read(*sources, files);
+  }
   keep_freed_memory();
-  if (data) cache_->delete_if_stale();
+  if (data) cache_->forget_unused();
   cache_.reset();
   return data;
 }
@@ -314,8 +319,8 @@ DataFiles BoardData::stamped_files() {
 /// Reads the files, or the service's saved copy of their samples.
 Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
   const std::string key = retention_ ? "" : saved_copy_key(sources.files);
-  if (!retention_)
-    if (auto kept = restore(key); kept && has_sizes_of(*kept, spec_)) return kept;
+  // With data.keep, no key fits, so an earlier copy is deleted.
+  if (auto kept = restore(key); kept && has_sizes_of(*kept, spec_)) return kept;
   const bool deletes = retention_ && allows_deleting(sources);
   RowSelection selection{
       .is_growing = [this](const std::string& path) { return is_written(path); }};
@@ -335,11 +340,11 @@ Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
     Reading reading{spec_, files, cache_->begin_pass(selection)};
     auto loaded = load_dataset(reading, chosen, Part::Train, *reading.options.storage);
     header_files_ = std::move(reading.found.header_files);
+    selected_since_ms_ = reading.found.selected_since_ms;
     return loaded;
   });
   // Files that were left out may have counted as those that replace the older ones.
-  may_delete_ = data && deletes && !logs.has_left_out() &&
-                (!has_independent_rows(spec_) || data->size() >= keep_.samples);
+  may_delete_ = data && deletes && !logs.has_left_out();
   if (data && !retention_) keep_file(*data, key);
   file_.reset();
   return data;

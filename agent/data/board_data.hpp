@@ -110,7 +110,8 @@ class BoardData {
   bool may_delete_ = false;             // the last reading succeeded, and is not confirmed yet
   bool outdated_ = false;  // the last reading failed, so data_ is not what the files have
   std::map<std::string, std::string> header_files_, other_jobs_;
-  std::vector<Source> files_;      // that path_ selects, unless each is a sample
+  std::optional<std::int64_t> selected_since_ms_;  // of the last reading
+  std::vector<Source> files_;                      // that path_ selects, unless each is a sample
   std::vector<FileStamp> stamps_;  // of these and all that were read; else of all folders
   std::map<std::string, FileStamp> first_stamps_;
   std::chrono::steady_clock::time_point read_at_;

@@ -27,7 +27,7 @@ Result<std::shared_ptr<DataFile>> DataFile::create(const std::string& folder,
   if (!left) return left.error();
   std::random_device device;
   const std::uint64_t number = std::uint64_t{device()} << 32 | device();
-  auto file = PlainFile::open(folder + "/data-" + to_hex(number) + ".new");
+  auto file = PlainFile::open(folder + "/data-" + to_hex(number) + ".new", PlainFile::kOnlyOwner);
   if (!file) return file.error();
   // Without a service, nobody would delete the file after a crash, so it loses its name at once.
   const bool nameless = kept_data_file().empty();
@@ -76,7 +76,7 @@ Status DataFile::keep(const std::string& path) {
   return {};
 }
 
-Result<std::string> data_file_folder() {
+Result<std::string> data_file_folder(bool creates) {
   if (const std::string state = service_state_folder(); !state.empty()) return state;
   std::string folder = user_cache_folder();
   if (folder.empty())
@@ -85,9 +85,11 @@ Result<std::string> data_file_folder() {
                  "larger than the data.memory limit; set XDG_CACHE_HOME to a writable folder"};
   folder += "/signet-agent";
   std::error_code failed;
-  std::filesystem::create_directories(folder, failed);
+  if (creates) std::filesystem::create_directories(folder, failed);
   if (failed)
     return error_in({folder}, ErrorKind::Denied, "cannot be created: " + failed.message());
+  // This also hides the files of earlier versions. Some file systems have no modes.
+  std::filesystem::permissions(folder, std::filesystem::perms::owner_all, failed);
   return folder;
 }
 

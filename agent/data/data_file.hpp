@@ -42,7 +42,7 @@ class DataFile final : public ValueFile {
 
 /// Folder for these files: the service's state folder, or the user's cache folder. Fails with
 /// Missing if there is neither.
-Result<std::string> data_file_folder();
+Result<std::string> data_file_folder(bool creates = true);
 /// For commands that look at data once: 32 MB of memory, and beyond that files in
 /// data_file_folder(), or else in the folder for temporary files.
 DataStorage scratch_storage();

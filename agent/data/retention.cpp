@@ -56,9 +56,10 @@ const Result<FileSurvey>& Retention::survey_of(const File& file) {
   return known->second.survey;
 }
 
+/// An estimate. A file that is too short for a window may continue another one.
 std::uint64_t Retention::samples_of(const File& file) {
   const auto& survey = survey_of(file);
-  return survey ? survey->samples : 0;
+  return !survey ? 0 : survey->samples > 0 ? survey->samples : survey->answered;
 }
 
 void Retention::select_newest() {
@@ -72,18 +73,14 @@ void Retention::select_newest() {
   };
   if (by_time_) std::ranges::stable_sort(files_, {}, newest_of);
   std::uint64_t samples = 0;
-  std::int64_t oldest_ms = last;
   auto changed = std::filesystem::file_time_type::max();
   for (std::size_t i = files_.size(); i-- > 0;) {
     File& file = files_[i];
     if (samples_of(file) == 0) continue;
-    const bool needed = samples < rules_.samples;
-    // The files of several loggers overlap in time.
-    file.selected = needed || (by_time_ && newest_of(file) >= oldest_ms);
-    if (!needed) continue;
+    file.selected = samples < wanted_;
+    if (!file.selected) continue;
     samples += samples_of(file);
     changed = std::min(changed, file.stamp.changed);
-    if (by_time_) oldest_ms = std::min(oldest_ms, *survey_of(file)->oldest_ms);
   }
   // Recent files without samples are read, so that their errors are reported.
   for (File& file : files_)
@@ -121,10 +118,36 @@ Status Retention::select(std::vector<Source>& files, RowSelection& selection,
                    "check the clock, and check that new data are still being written"};
 }
 
+bool Retention::widen(std::uint64_t samples, std::optional<std::int64_t> since_ms) {
+  if (rules_.samples == 0) return false;
+  std::uint64_t all = 0, selected = 0, recent = 0;
+  for (const File& file : files_) {
+    const std::uint64_t own = samples_of(file);
+    all += own;
+    selected += file.selected ? own : 0;
+    if (own > 0 && by_time_ && since_ms && survey_of(file)->newest_ms >= since_ms) recent += own;
+  }
+  // The added tenth limits the number of readings.
+  const double factor =
+      std::min(4.0, 1.1 * static_cast<double>(rules_.samples) / static_cast<double>(samples + 1));
+  const auto guess = static_cast<std::uint64_t>(factor * static_cast<double>(selected));
+  const std::uint64_t needed = since_ms ? recent : std::min(all, std::max(guess, selected + 1));
+  if (needed <= selected) return false;
+  wanted_ = needed;
+  return true;
+}
+
 std::string Retention::doubt_of_contents(const File& file,
                                          const std::vector<std::string>& columns) {
   if (lower_case(name_part(file.stamp.path)).starts_with("test"))
     return "its name marks it as test data";
+  const std::string folder = folder_part(file.stamp.path);
+  const auto is_above = [&](const File& other) {
+    const std::string_view path = other.stamp.path, its = path.substr(0, path.rfind('/') + 1);
+    return its.size() < folder.size() && folder.starts_with(its);
+  };
+  if (spec_.table.label_from == LabelSource::Column && std::ranges::any_of(files_, is_above))
+    return "its folder lies beside other tables, and may be an archive";
   const auto& survey = survey_of(file);
   if (!survey) return "this job cannot read it: " + survey.error().message;
   if (survey->answered == 0)

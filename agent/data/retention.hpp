@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,6 +24,12 @@ class Retention {
   /// limits of `selection`. Fails with Missing if no file is left. `options` are for
   /// counting the samples of files; their storage must outlive this object.
   Status select(std::vector<Source>& files, RowSelection& selection, const ReadOptions& options);
+
+  /// Takes the result of loading the selected files; `since_ms` is ReadFindings::selected_since_ms.
+  /// Returns true if data.keep needs more files, which the next select() then adds. Counts of
+  /// single files cannot tell, because files may repeat rows, and not every window becomes a
+  /// sample.
+  bool widen(std::uint64_t samples, std::optional<std::int64_t> since_ms);
 
   /// Deletes the files that the last select() removed, where there is no doubt, and logs why others
   /// stay. The selected data must have been accepted: `columns` are their features, and
@@ -53,6 +60,7 @@ class Retention {
   std::string doubt_of_order(const File& file);
 
   KeepRules rules_;
+  std::uint64_t wanted_ = rules_.samples;  // as the sum of the files' own counts
   DataSpec spec_;
   DataFiles machine_;
   std::vector<File> files_;  // oldest first

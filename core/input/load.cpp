@@ -105,8 +105,9 @@ class DatasetBuilder final : public RowSink {
     notes.columns = data.notes().columns;
     data.set_notes(std::move(notes));
     if (data.size() == 0 && !sharded_) return no_samples();
-    if (reading_.options.selection.newest > 0 && reading_.options.selection.newest < data.size())
-      data = data.pick(newest(data.size()));
+    if (const std::uint64_t wanted = reading_.options.selection.newest;
+        wanted > 0 && wanted <= data.size())
+      if (const auto indices = newest(data.size()); wanted < data.size()) data = data.pick(indices);
     if (storage_.shards > 1 && !sharded_) data = data.shard(storage_.shard, storage_.shards);
     Normalisation order;
     order.classes = notes_.classes;
@@ -175,7 +176,7 @@ class DatasetBuilder final : public RowSink {
   }
 
   /// The indices of the newest samples, in ascending order.
-  std::vector<std::size_t> newest(std::size_t samples) const {
+  std::vector<std::size_t> newest(std::size_t samples) {
     using Entry = std::pair<std::int64_t, std::size_t>;
     std::priority_queue<Entry, std::vector<Entry>, std::greater<>> kept;
     for (std::size_t i = 0; i < samples; ++i) {
@@ -183,6 +184,7 @@ class DatasetBuilder final : public RowSink {
       kept.emplace(reading_.options.selection.by_time ? times_ms_[row] : 0, i);
       if (kept.size() > reading_.options.selection.newest) kept.pop();
     }
+    reading_.found.selected_since_ms = kept.top().first;
     std::vector<std::size_t> indices;
     for (; !kept.empty(); kept.pop()) indices.push_back(kept.top().second);
     std::ranges::sort(indices);

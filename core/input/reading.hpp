@@ -13,6 +13,7 @@
 #include "core/data/notes.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/resampling/held_share.hpp"
+#include "core/input/resampling/time_shares.hpp"
 #include "core/input/row.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/trained_inputs.hpp"
@@ -62,6 +63,7 @@ struct ReadFindings {
   DataNotes notes = {};
   std::shared_ptr<const KnownTable> known_beside = {};  ///< data.known_file
   std::optional<std::int32_t> stated_offset_ms = {};    ///< from UTC, in the lines above the header
+  std::string stated_zone = {};                         ///< there too, such as "Europe/Berlin"
   /// For each table without a header, the rotated file that has it.
   std::map<std::string, std::string> header_files = {};
   std::pair<std::string, std::vector<std::string>> borrowed_header = {};  ///< the last such file
@@ -70,6 +72,9 @@ struct ReadFindings {
   std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
   std::shared_ptr<IntervalState> intervals = {};  ///< what data.interval carries to the next file
   HeldShare held_share = {};
+  TimeShares time_shares = {};
+  /// If load_dataset() has found as many samples as RowSelection::newest, the oldest one's time.
+  std::optional<std::int64_t> selected_since_ms = {};
   /// The sensors that the job names, and some others; false for those that no file has had so far.
   std::map<std::string, bool> sensors = {};
 };

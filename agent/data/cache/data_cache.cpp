@@ -11,6 +11,7 @@
 #include "core/data/settings/media_words.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/media/sound_shape.hpp"
+#include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {
@@ -20,6 +21,7 @@ namespace {
 constexpr std::uint64_t kCachedBytesMin = 8'000'000;
 /// The statistics of shorter windows are larger than the log, and are computed fast.
 constexpr std::size_t kCachedWindowRowsMin = 256;
+constexpr std::uint64_t kRowsLog = 1, kWindowsLog = 2;
 
 std::uint64_t bytes_of_files(const std::vector<Source>& files) {
   std::uint64_t bytes = 0;
@@ -41,16 +43,18 @@ std::string find_growing(const std::vector<Source>& files) {
 
 DataCache::DataCache(const DataSpec& spec, const std::vector<Source>& files, DataStorage storage,
                      const Settings& settings)
-    : name_(settings.name), storage_(std::move(storage)) {
+    : name_(settings.name), is_renewal_(settings.is_renewal), storage_(std::move(storage)) {
   const bool is_log = format_named(spec.format).has_columns() && spec.series.windows();
   if (!(is_log || spec.format == kAudioFormat) ||
-      bytes_of_files(files) < std::min(kCachedBytesMin, storage_.memory_max))
+      bytes_of_files(files) < std::min(kCachedBytesMin, storage_.memory_max)) {
+    if (settings.budget != nullptr) remove_logs();
     return;
+  }
   WriteBudget* const budget = is_log && settings.is_renewal ? nullptr : settings.budget;
   // The rows of an interval depend on earlier files.
-  if (spec.table.interval_ms == 0) rows_ = open_log(1, budget);
+  if (spec.table.interval_ms == 0) rows_ = open_log(kRowsLog, budget);
   if (spec.series.derive == Derive::Statistics && spec.series.rows >= kCachedWindowRowsMin)
-    windows_ = open_log(2, budget);
+    windows_ = open_log(kWindowsLog, budget);
   if (is_log) growing_ = find_growing(files);
   if (is_log || !rows_) return;
   const std::size_t width = element_count(sound_shape(spec.media.sound)).value_or(0);
@@ -68,6 +72,15 @@ std::optional<RecordLog> DataCache::open_log(std::uint64_t kind, WriteBudget* bu
   return std::nullopt;
 }
 
+/// The data may have been larger before.
+void DataCache::remove_logs() const {
+  const auto folder = data_file_folder(false);
+  if (!folder || !exists(*folder)) return;
+  for (const std::uint64_t kind : {kRowsLog, kWindowsLog})
+    if (auto removed = RecordLog::remove(*folder, mix(name_, kind)); !removed)
+      log_warning("{}", removed.error().message);
+}
+
 ReadOptions DataCache::begin_pass(RowSelection selection) {
   if (rows_) rows_->sort_index();
   return {.selection = std::move(selection),
@@ -75,9 +88,10 @@ ReadOptions DataCache::begin_pass(RowSelection selection) {
           .cache = rows_ || windows_ ? this : nullptr};
 }
 
-void DataCache::delete_if_stale() {
-  if (rows_) rows_->delete_if_stale();
-  if (windows_) windows_->delete_if_stale();
+// During a renewal, the previous samples may still be read from the file.
+void DataCache::forget_unused() {
+  if (rows_) rows_->forget_unused(!is_renewal_);
+  if (windows_) windows_->forget_unused(!is_renewal_);
 }
 
 Status DataCache::read(Reading& reading, RowSink& sink, const Parse& parse) {

@@ -23,7 +23,7 @@ class DataCache final : public ReadingCache {
     bool is_renewal;      ///< logs may be read every few seconds then, and add nothing
   };
 
-  /// It does nothing for data that are not worth it. `files` are all at the path.
+  /// For data that are not worth it, it only deletes old files. `files` are all at the path.
   DataCache(const DataSpec& spec, const std::vector<Source>& files, DataStorage storage,
             const Settings& settings);
 
@@ -31,8 +31,8 @@ class DataCache final : public ReadingCache {
   /// Begins a pass, which finds what earlier ones have added. Its data set must use the storage of
   /// these options.
   ReadOptions begin_pass(RowSelection selection = RowSelection());
-  /// After all data were read.
-  void delete_if_stale();
+  /// After all data were read: removes what no pass has needed, such as the rows of deleted files.
+  void forget_unused();
 
   Status read(Reading& reading, RowSink& sink, const Parse& parse) override;
   void derive(std::uint64_t key, std::span<float> inputs,
@@ -40,8 +40,10 @@ class DataCache final : public ReadingCache {
 
  private:
   std::optional<RecordLog> open_log(std::uint64_t kind, WriteBudget* budget) const;
+  void remove_logs() const;
 
   std::uint64_t name_;
+  bool is_renewal_;
   DataStorage storage_;
   std::string growing_;  // the file that a logger probably writes to
   std::optional<RecordLog> rows_, windows_;

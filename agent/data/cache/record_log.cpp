@@ -18,6 +18,8 @@ namespace {
 
 constexpr std::string_view kRecordsEnding = ".records";
 
+constexpr std::uint64_t kErasedKey = 0;
+
 struct RecordHead {
   std::uint64_t key = 0, checksum = 0;
   std::uint32_t size = 0, own_checksum = 0;  ///< the size includes the head
@@ -31,12 +33,17 @@ struct RecordHead {
   std::uint32_t sum() const { return static_cast<std::uint32_t>(mix(key, size)); }
 };
 
-/// Marks `own` as used, and deletes old files. Returns the bytes of the others that stay.
+std::string path_of_records(const std::string& folder, std::uint64_t name) {
+  return folder + "/" + to_hex(name) + std::string(kRecordsEnding);
+}
+
+/// Marks `own` as used if it exists, and deletes old files. Returns the bytes of the others that
+/// stay.
 Result<std::uint64_t> tidy_records(const std::string& folder, const std::string& own) {
   constexpr std::size_t kOthersMax = 7;
   const auto now = std::filesystem::file_time_type::clock::now();
   std::error_code failed;
-  std::filesystem::last_write_time(own, now, failed);
+  if (exists(own)) std::filesystem::last_write_time(own, now, failed);
   if (failed) return Error{ErrorKind::Denied, own + ": cannot be changed: " + failed.message()};
   const auto names = names_in(folder, kRecordsEnding);
   if (!names) return names.error();
@@ -61,7 +68,7 @@ Result<std::uint64_t> tidy_records(const std::string& folder, const std::string&
 
 Result<RecordLog> RecordLog::open(const std::string& folder, std::uint64_t name,
                                   WriteBudget* budget, std::uint64_t memory_max) {
-  const std::string path = folder + "/" + to_hex(name) + std::string(kRecordsEnding);
+  const std::string path = path_of_records(folder, name);
   RecordLog log;
   log.budget_ = budget;
   log.records_max_ = memory_max / sizeof(Entry);
@@ -84,9 +91,18 @@ Result<RecordLog> RecordLog::open(const std::string& folder, std::uint64_t name,
   return log;
 }
 
+Status RecordLog::remove(const std::string& folder, std::uint64_t name) {
+  const std::string path = path_of_records(folder, name);
+  if (exists(path))
+    if (auto removed = remove_file(path); !removed) return removed;
+  const auto others = tidy_records(folder, path);
+  return others ? Status() : others.error();
+}
+
 /// Returns false if the chain of records is broken.
 Result<bool> RecordLog::open_file(const std::string& path) {
-  auto file = PlainFile::open(path), lock = PlainFile::open(path);
+  auto file = PlainFile::open(path, PlainFile::kOnlyOwner),
+       lock = PlainFile::open(path, PlainFile::kOnlyOwner);
   if (!file || !lock) return file ? lock.error() : file.error();
   file_ = std::make_shared<PlainFile>(*std::move(file));
   lock_.reset();
@@ -158,12 +174,28 @@ Status RecordLog::append(std::uint64_t key, ByteView bytes) {
   return {};
 }
 
-void RecordLog::delete_if_stale() {
+/// The head comes last, so that the next run repeats an interrupted erasure.
+Status RecordLog::erase(Entry& entry) {
+  buffer_.assign(entry.size - sizeof(RecordHead), std::byte{0});
+  const RecordHead head = RecordHead::of(kErasedKey, buffer_);
+  const std::array<ByteView, 1> zeros{buffer_}, heads{std::as_bytes(std::span(&head, 1))};
+  budget_->spend(entry.size);
+  entry.key = kErasedKey;
+  const Status written = file_->write_at(entry.at + sizeof head, zeros);
+  return written ? file_->write_at(entry.at, heads) : written;
+}
+
+void RecordLog::forget_unused(bool erases) {
+  if (!lock_) return;
   std::uint64_t used = 0;
   for (const Entry& entry : index_) used += entry.is_used ? entry.size : 0;
-  if (!lock_ || 3 * used > end_) return;
-  if (auto removed = remove_file(file_->path()); !removed)
-    log_warning("{}", removed.error().message);
+  const bool is_stale = 3 * used <= end_;
+  Status done = is_stale ? remove_file(file_->path()) : Status();
+  for (Entry& entry : index_)
+    if (done && erases && !is_stale && !entry.is_used && entry.key != kErasedKey)
+      done = erase(entry);
+  if (!done) log_warning("{}", done.error().message);
+  sort_index();
 }
 
 }  // namespace signet

@@ -11,7 +11,7 @@
 
 namespace signet {
 
-/// A cache file of records with keys and checksums. Records are only appended, so their places stay
+/// A cache file of records with keys and checksums. Records never move, so their places stay
 /// valid for whoever has the file open, even after it was deleted. Failures only cost time, and are
 /// logged.
 ///
@@ -29,13 +29,17 @@ class RecordLog {
   static Result<RecordLog> open(const std::string& folder, std::uint64_t name, WriteBudget* budget,
                                 std::uint64_t memory_max);
 
+  /// Deletes this log, if it exists, and the folder's old ones. Fails like remove_file().
+  static Status remove(const std::string& folder, std::uint64_t name);
+
   /// None if it is missing or damaged, or was put after the last sort_index().
   std::optional<Record> find(std::uint64_t key);
   /// Returns Record::end, unless the record is not kept.
   std::optional<std::uint64_t> put(std::uint64_t key, ByteView bytes);
   void sort_index();
-  /// Deletes the file if this object has found or put less than a third of its bytes.
-  void delete_if_stale();
+  /// Deletes the file if this object has found or put less than a third of its bytes. Otherwise, if
+  /// it `erases`, the other records are overwritten with zeros.
+  void forget_unused(bool erases);
 
   std::shared_ptr<const PlainFile> file() const { return file_; }
 
@@ -50,6 +54,7 @@ class RecordLog {
   Result<bool> open_file(const std::string& path);
   Result<bool> read_index();
   Status append(std::uint64_t key, ByteView bytes);
+  Status erase(Entry& entry);
 
   std::shared_ptr<PlainFile> file_;
   std::optional<PlainFile> lock_;  // of the writer; file_ may stay open much longer

@@ -169,7 +169,7 @@ Result<std::unique_ptr<FeatureCache>> open_feature_cache(const std::string& fold
   if (!exists(path))
     if (auto removed = detail::remove_oldest(folder); !removed) return removed.error();
   const auto left = space_left(folder);
-  auto file = left ? PlainFile::open(path) : left.error();
+  auto file = left ? PlainFile::open(path, PlainFile::kOnlyOwner) : left.error();
   if (!file) return file.error();
   auto cache = std::make_unique<detail::RecordFile>(*std::move(file), width);
   if (auto read = cache->read_index(paths, bytes_max, *left / 4); !read) return read.error();

@@ -44,9 +44,9 @@ bool synchronise_folder(const std::string& folder) {
 
 }  // namespace plain_file
 
-Result<PlainFile> PlainFile::open(const std::string& path) {
+Result<PlainFile> PlainFile::open(const std::string& path, unsigned permissions) {
   const bool there = exists(path);
-  PlainFile file(path, ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
+  PlainFile file(path, ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, permissions));
   if (file.fd_ < 0) return file.failed("cannot be opened");
   if (!there && !plain_file::synchronise_folder(folder_of(path)))
     return file.failed("its folder cannot be synchronised");

@@ -16,9 +16,11 @@ namespace signet {
 /// All methods can fail with Missing, Denied, Full or Unavailable, naming the path.
 class PlainFile {
  public:
-  /// Opens `path`, or creates it with mode 0644 restricted by the umask. A new file survives a
+  static constexpr unsigned kOnlyOwner = 0600;
+
+  /// Opens `path`, or creates it with `permissions`, restricted by the umask. A new file survives a
   /// power cut.
-  static Result<PlainFile> open(const std::string& path);
+  static Result<PlainFile> open(const std::string& path, unsigned permissions = 0644);
   PlainFile(PlainFile&& other) noexcept;
   PlainFile& operator=(PlainFile&& other) noexcept;
   ~PlainFile();

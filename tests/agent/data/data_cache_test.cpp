@@ -146,6 +146,33 @@ TEST_CASE("the cache of a log changes no sample, whatever happens to its files",
   nights.check();
 }
 
+TEST_CASE("a cache loses the rows of deleted files, and only its owner can read it", "[agent]") {
+  Nights nights;
+  nights.spec.series.rows = 16;
+  nights.add_days(1, 4);
+  std::string text = "time,x,y,state\n";
+  for (int row = 0; row < 20; ++row) text += std::to_string(1'700'000'000 + row) + ",1,2,secret\n";
+  nights.append("day0.csv", text);
+  fs::last_write_time(nights.data / "day0.csv",
+                      fs::file_time_type::clock::now() - std::chrono::days(2));
+  nights.check();
+  const fs::path cache = fs::directory_iterator(nights.state.path())->path();
+  const auto has_secret = [&] {
+    return to_text(*read_file(cache)).find("secret") != std::string::npos;
+  };
+  CHECK(has_secret());
+  CHECK(fs::status(cache).permissions() == (fs::perms::owner_read | fs::perms::owner_write));
+  fs::remove(nights.data / "day0.csv");
+  nights.check();
+  CHECK_FALSE(has_secret());
+  CHECK(nights.skips("day1.csv"));
+  // The rest is too small for a cache.
+  for (const char* name : {"day1.csv", "day2.csv", "day3.csv"}) fs::remove(nights.data / name);
+  nights.append("day0.csv", text);
+  nights.check();
+  CHECK(nights.cached_bytes() == 0);
+}
+
 TEST_CASE("another job gets its own samples from a cached log", "[agent]") {
   Nights nights;
   nights.add_days(0, 2);
@@ -243,7 +270,7 @@ TEST_CASE("caches keep to their limits", "[agent]") {
   RecordLog writer = *RecordLog::open(folder.path(), 11, &ample, 1000);
   CHECK(kept_of_three(11, &ample, 1000) == 0);
   CHECK(names_in(folder.path(), "")->size() == 8);
-  writer.delete_if_stale();
+  writer.forget_unused(true);
   CHECK(names_in(folder.path(), "")->size() == 7);
 }
 

@@ -22,7 +22,7 @@ int errno_of(CrashDisk::Outcome outcome) {
 
 }  // namespace
 
-Result<PlainFile> PlainFile::open(const std::string& path) {
+Result<PlainFile> PlainFile::open(const std::string& path, unsigned /*permissions*/) {
   CrashDisk::mounted().create(path, true);
   return PlainFile(path, 0);
 }
