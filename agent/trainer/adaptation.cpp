@@ -60,6 +60,15 @@ bool fills_from_normalisation(const OwnSamples& samples) {
   return samples.normalisation.mean.size() == samples.data.columns_count();
 }
 
+/// A classifier's hidden layers would forget what only other boards have seen.
+ModelSpec with_adapted_layers(ModelSpec model) {
+  bool is_last = true;
+  for (auto layer = model.layers.rbegin(); layer != model.layers.rend(); ++layer)
+    if (has_accuracy(model.loss) && has_parameters(layer->kind) && !std::exchange(is_last, false))
+      layer->trainable = false;
+  return model;
+}
+
 Error cancellation() {
   return {ErrorKind::Unavailable, "the adaptation was interrupted"};
 }
@@ -74,7 +83,7 @@ class Adapter {
         cancelled_(cancelled),
         count_(among.empty() ? samples.data.size() : among.size()),
         sampler_(job.seed, 0, samples.data.size(), kBatch, std::move(among)),
-        network_(network_of(job.model)),
+        network_(network_of(with_adapted_layers(job.model))),
         gradient_(network_.trained_count()) {
     batch_.fills_from_normalisation = fills_from_normalisation(samples);
     if (job.training.balance_classes)
@@ -155,6 +164,12 @@ Status check_adaptation(const Job& job, const Dataset& data) {
   using adaptation_detail::kClassSamplesMin;
   if (data.size() == 0) return Error{ErrorKind::Mismatch, "it has no samples"};
   if (job.model.loss != LossKind::SoftmaxCrossEntropy) return {};
+  const auto is_adapted = [](const LayerSpec& layer) {
+    return layer.trainable && has_parameters(layer.kind);
+  };
+  if (std::ranges::none_of(adaptation_detail::with_adapted_layers(job.model).layers, is_adapted))
+    return Error{ErrorKind::Mismatch,
+                 "a classifier adapts only its last layer, which is local or frozen"};
   const bool gathered = data.notes().classes_gathered;
   const std::vector<std::string>& names = gathered ? data.notes().classes : job.data.class_names;
   // The model may have more outputs than the boards have classes.

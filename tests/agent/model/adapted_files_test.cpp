@@ -14,15 +14,16 @@
 namespace signet::test {
 namespace adapted_files_test {
 
-/// `last_layer`: further keys of that layer.
-Job gathering_job(const std::string& last_layer = "") {
-  const auto job = parse_job(R"(name = "doors"
+/// The arguments are further keys of these layers.
+Job gathering_job(const std::string& last_layer = "", const std::string& first_layer = "") {
+  const auto job =
+      parse_job(R"(name = "doors"
 data = { format = "csv", label = "state", classes = "gather" }
 training.adapt = "yes"
 model.input = [2]
-model.layers = [{ type = "dense", units = 2 }, { type = "dense", units = 3)" +
-                                 last_layer + " }]",
-                             "job");
+model.layers = [{ type = "dense", units = 2)" +
+                    first_layer + R"( }, { type = "dense", units = 3)" + last_layer + " }]",
+                "job");
   INFO((job ? "" : job.error().message));
   REQUIRE(job);
   return *job;
@@ -205,11 +206,11 @@ TEST_CASE("a file with the text of another job is not adapted", "[agent][model]"
 }
 
 TEST_CASE("an adapted file has the local layers that the run continues with", "[agent][model]") {
-  AdaptingBoard board(gathering_job(R"(, trainable = "local")"));
+  AdaptingBoard board(gathering_job("", R"(, trainable = "local")"));
   board.end_run();
   const std::vector<float> stored = board.model().parameters;
   CHECK(stored != board.shared);
-  CHECK(std::equal(stored.begin() + 6, stored.end(), board.shared.begin() + 6));
+  CHECK(std::equal(stored.begin(), stored.begin() + 6, board.shared.begin()));
 
   // The file as it is before the adaptation.
   const Bytes whole = board.content();

@@ -125,6 +125,20 @@ TEST_CASE("adaptation leaves frozen and local layers as they are", "[agent][trai
     CHECK((copy[i] == shared[i]) == (i >= 2 && i < 6));
 }
 
+TEST_CASE("a classifier adapts only its last layer", "[agent][trainer]") {
+  Job job = class_job(2);
+  job.model.layers = {layer_of(1), layer_of(2), {.kind = LayerKind::Tanh}};
+  const std::vector<float> x = inputs_of(200, 1), shared{1, 0.1F, -0.2F, 0.2F, 0.3F, 0};
+  std::vector<std::int32_t> labels(x.size());
+  std::ranges::transform(x, labels.begin(), [](float value) { return value > 0 ? 1 : 0; });
+  const Dataset data({1}, x, labels, {});
+  const std::vector<float> copy = adapted(job, shared, data);
+  for (std::size_t i = 0; i < shared.size(); ++i) CHECK((copy[i] == shared[i]) == (i < 2));
+  job.model.layers[1] = layer_of(2, false, true);
+  CHECK(refusal(job, shared, data) ==
+        "a classifier adapts only its last layer, which is local or frozen");
+}
+
 TEST_CASE("a classifier adapts only with ten samples of every class", "[agent][trainer]") {
   Job job = class_job(3);
   const std::vector<float> shared(6);
