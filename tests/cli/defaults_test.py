@@ -175,9 +175,9 @@ class Defaults(Workbench):
         np.testing.assert_allclose(network_outputs(self, self.model, "new/1.csv"), shares, atol=1e-3)
         self.check_onnx([np.array(short + short[-1:] * 31).T[:, None]], "probabilities", shares)
         record("new/0.csv", 1829, 1.5)
-        refused = self.signet("predict", self.model, "new", "--json", code=4)
-        self.assertRegex(refused.stderr, "new/0.csv.*over 1828 rows, but the longest one of the training had 914; cut")
-        self.assertEqual(json.loads(refused.stdout)["file"], "new/1.csv")
+        warned = self.signet("predict", self.model, "new", "--json")
+        self.assertRegex(warned.stderr, "new/0.csv.*over 1828 rows and is thinned to 64, so its answer is wrong unless")
+        self.assertEqual([json.loads(line)["file"] for line in warned.stdout.splitlines()], ["new/0.csv", "new/1.csv"])
 
     def test_a_model_that_does_not_know_its_longest_recording_warns_of_a_long_one(self):
         model = str(Path(__file__).resolve().parents[1] / "golden/v5/models/recordings/board.safetensors")

@@ -23,9 +23,7 @@ class RecordingStep final : public RowFilter {
       if (auto ended = end_recording(); !ended) return ended;
     ++reading().found.notes.lines;
     last_.emplace(row);
-    if (is_refused_) return {};
-    if (is_too_long(seen_ + 1) && !is_too_long(seen_))
-      if (Status told = report_length(row); !told || is_refused_) return told;
+    if (is_too_long(seen_ + 1) && !is_too_long(seen_)) warn_of_length(row);
     has_news_ = true;
     if (seen_++ % stride_ == 0) rows_.emplace_back(row);
     if (rows_.size() == kKeptWindowsMax * length_) drop_every_other();
@@ -59,24 +57,15 @@ class RecordingStep final : public RowFilter {
            (rows + 1) / 2 > std::max<std::uint64_t>(length_, trained->rows.recording_rows_max);
   }
 
-  /// A model that does not know the lengths of its training may have learned this one.
-  Status report_length(InputRow& row) {
-    const std::uint64_t longest = reading().options.trained->rows.recording_rows_max;
-    is_refused_ = longest > 0;
-    const Error problem = error_in(
-        {reading().source.path, row.line}, ErrorKind::Mismatch,
-        "the recording has over " + counted(seen_, "row") +
-            (is_refused_ ? ", but the longest one of the training had " + std::to_string(longest)
-                         : " and is thinned to " + std::to_string(length_) +
-                               ", so its answer is wrong unless the training had such recordings"),
-        "cut it into recordings, or train sliding windows without data.recordings");
-    if (!is_refused_) {
-      reading().warn(problem.message);
-      return {};
-    }
-    has_news_ = false;
-    row.problem = problem;
-    return pass_problem(row);
+  /// The model may have learned this length from another board.
+  void warn_of_length(const InputRow& row) {
+    reading().warn(
+        error_in({reading().source.path, row.line}, ErrorKind::Mismatch,
+                 "the recording has over " + counted(seen_, "row") + " and is thinned to " +
+                     std::to_string(length_) +
+                     ", so its answer is wrong unless the training had such recordings",
+                 "cut it into recordings, or train sliding windows without data.recordings")
+            .message);
   }
 
   Status pass_problem(InputRow& row) {
@@ -97,7 +86,6 @@ class RecordingStep final : public RowFilter {
     last_.reset();
     std::uint64_t& longest = reading().found.notes.rows.recording_rows_max;
     longest = std::max(longest, std::exchange(seen_, 0));
-    is_refused_ = false;
     stride_ = 1;
     return passed;
   }
@@ -121,7 +109,7 @@ class RecordingStep final : public RowFilter {
   std::vector<HeldRow> rows_;  // one in `stride_`
   std::optional<HeldRow> last_;
   std::uint64_t seen_ = 0, stride_ = 1;
-  bool has_news_ = false, is_refused_ = false;
+  bool has_news_ = false;
 };
 
 }  // namespace
