@@ -30,9 +30,9 @@ set_source_files_properties(${file_sources} PROPERTIES SKIP_UNITY_BUILD_INCLUSIO
 
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)
 signet_add_library(model
-  SOURCES model.cpp ../core/predict/predictor.cpp
+  SOURCES model.cpp ../core/predict/predictor.cpp ../core/predict/trained_inputs.cpp
   MODULES data model_file model json base LINK xxhash)
-set(answer_sources answer_stream trained_inputs alarms/alarms alarms/normal_errors forecasts/forecast_fallback
+set(answer_sources answer_stream alarms/alarms alarms/normal_errors forecasts/forecast_fallback
   forecasts/forecast_steps intervals/held_out_errors intervals/intervals)
 list(TRANSFORM answer_sources REPLACE ".+" "../core/predict/\\0.cpp")
 # Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.

@@ -44,6 +44,7 @@ void merge_inputs(const ModelCard& board, float share, ModelCard& all) {
     all.seen = board.seen;
     all.missing = board.missing;
   }
+  all.seen.is_partial = false;
   for (std::size_t i = 0; i < all.seen.low.size(); ++i) {
     all.seen.low[i] = std::min(all.seen.low[i], board.seen.low[i]);
     all.seen.high[i] = std::max(all.seen.high[i], board.seen.high[i]);

@@ -8,7 +8,7 @@ namespace signet {
 bool TrainedRange::excludes(float value) const {
   // The range comes from a sample, so good rows exceed it slightly.
   const float margin = 0.1F * (high - low);
-  return value < low - margin || value > high + margin;
+  return value < low - margin || value > high + margin || is_wild(value);
 }
 
 std::string TrainedRange::warning(const std::string& column, std::uint64_t count,
@@ -20,6 +20,7 @@ std::string TrainedRange::warning(const std::string& column, std::uint64_t count
          (count == 1 ? " (" : " (such as ") + text(example) + (count == 1 ? ") is" : ") are") +
          " outside the model's training range of " + text(of_steps ? high : low) + " to " +
          text(of_steps ? low : high) +
+         (is_wild(example) ? "; such a value counts as missing" : "") +
          ", so predictions may be wrong; check the sensor and its unit, or train again";
 }
 

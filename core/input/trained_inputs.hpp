@@ -15,7 +15,10 @@ struct TrainedRange {
   /// The range is that of the previous row's value minus this row's. A forecast of changes works at
   /// any level of its targets.
   bool of_steps = false;
+  /// Values beyond these limits are wild, and count as missing.
+  float tame_low = -INFINITY, tame_high = INFINITY;
 
+  bool is_wild(float value) const { return value < tame_low || value > tame_high; }
   bool excludes(float value) const;
   /// For `count` values that it excludes.
   std::string warning(const std::string& column, std::uint64_t count, float example) const;

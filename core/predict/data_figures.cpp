@@ -19,15 +19,27 @@ constexpr std::size_t kOwnRangesMax = 4096;
 
 struct Column {
   float low = INFINITY, high = -INFINITY;
-  double sum = 0;
+  double sum = 0, squares = 0;  ///< the latter around the mean
   std::size_t count = 0;
 
   void add(float value) {
     if (std::isnan(value)) return;
     low = std::min(low, value);
     high = std::max(high, value);
+    const double away = count > 0 ? double{value} - mean() : 0;
     sum += static_cast<double>(value);
     ++count;
+    squares += away * (double{value} - mean());
+  }
+  double mean() const { return sum / static_cast<double>(count); }
+
+  /// True if these moments may be the column's own, which boards round to their standard error.
+  bool explains(float its_mean, float its_deviation) const {
+    if (low == high) return low == its_mean;
+    const auto n = static_cast<double>(count);
+    const double error = double{its_deviation} / std::sqrt(n);
+    return std::abs(mean() - double{its_mean}) <= 2 * error &&
+           std::abs(std::sqrt(squares / n) - double{its_deviation}) <= error;
   }
 };
 
@@ -45,12 +57,17 @@ void describe_inputs(ModelCard& card, const FeatureRows& rows) {
   if (gone != columns.end()) return;  // without values, there is no range
   card.seen = {};
   card.missing.clear();
+  const Normalisation& fleet = card.normalisation;
   for (const Column& column : columns) {
+    const std::size_t input = card.seen.low.size() * (card.inputs_count() / width);
+    if (own && fleet.mean.size() == card.inputs_count() &&
+        !column.explains(fleet.mean[input], fleet.deviation[input]))
+      card.seen.is_partial = true;
     card.seen.low.push_back(column.low);
     card.seen.high.push_back(column.high);
     // With a normalisation per feature, the means are those of all agents.
     if (card.normalisation.mean.size() != card.inputs_count())
-      card.missing.push_back(static_cast<float>(column.sum / static_cast<double>(column.count)));
+      card.missing.push_back(static_cast<float>(column.mean()));
   }
   if (!card.data.series.keeps_windows() || columns.size() == 1) return;
   for (std::vector<float>* each : {&card.seen.low, &card.seen.high, &card.missing})

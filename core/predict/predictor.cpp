@@ -13,6 +13,7 @@
 #include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/model/losses.hpp"
+#include "core/predict/trained_inputs.hpp"
 
 namespace signet {
 
@@ -50,7 +51,8 @@ const char* to_string(ForecastSource source) {
 Predictor::Predictor(TrainedModel model)
     : model_(std::move(model)),
       scale_(card().normalisation.deviation),
-      filler_(card().missing_values()) {
+      filler_(card().missing_values()),
+      ranges_(tame_ranges(card())) {
   if (card().has_running_inputs()) {
     const auto columns = source_columns(card().data, card().feature_names);
     for (const RunningInput& input : running_inputs(card().data, columns))
@@ -148,6 +150,7 @@ void Predictor::normalise(const T* raw, std::size_t count) {
     auto value = static_cast<float>(raw[i]);
     if constexpr (std::is_floating_point_v<T>)  // bytes are never missing
       if (std::isnan(value)) value = entry_of(filler_, input);
+    if (!ranges_.empty() && ranges_[input].is_wild(value)) value = entry_of(filler_, input);
     features_[i] = mean.empty() ? value : (value - entry_of(mean, input)) * entry_of(scale_, input);
   }
   if (!card().forecasts_changes()) return;

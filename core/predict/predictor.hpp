@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/data/derived/changes.hpp"
+#include "core/input/trained_inputs.hpp"
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {
@@ -88,6 +89,7 @@ class Predictor {
 
   TrainedModel model_;
   std::vector<float> scale_, filler_;   // reciprocal deviations; replacements of missing values
+  std::vector<TrainedRange> ranges_;    // see tame_ranges()
   std::vector<float> features_;         // normalised
   std::vector<std::size_t> column_of_;  // each running input
   std::vector<EarlierInputs> earlier_;  // of each output of a forecast of changes

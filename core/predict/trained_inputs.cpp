@@ -1,65 +1,144 @@
 #include "core/predict/trained_inputs.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <set>
 
 #include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/derived/logarithms.hpp"
-#include "core/input/formats/format.hpp"
+#include "core/data/settings/keys.hpp"
 
 namespace signet {
 namespace trained_inputs_detail {
 
-TrainedRange range_of_input(const ModelCard& card, std::size_t input) {
-  const auto entry = [&](const std::vector<float>& values) {
-    return values[values.size() == 1 ? 0 : input];
-  };
-  if (!card.seen.low.empty()) return {entry(card.seen.low), entry(card.seen.high)};
-  // Boards do not send their smallest and largest values, which are single cells.
-  constexpr float deviations_max = 10;
-  const Normalisation& scale = card.normalisation;
-  if (scale.mean.empty() || (card.model.input.size() > 1 && !card.data.series.windows())) return {};
-  const float reach = deviations_max * entry(scale.deviation);
-  return {entry(scale.mean) - reach, entry(scale.mean) + reach};
-}
+/// Finds the ranges of a model's inputs and columns.
+class RangeFinder {
+ public:
+  explicit RangeFinder(const ModelCard& card) : card_(card) {
+    for (const std::string& column : derived_features(card.data)) exempt_.insert(column);
+    exempt_.insert(card.data.target_columns.begin(), card.data.target_columns.end());
+  }
 
-TrainedRange range_of_derived(const ModelCard& card, const std::string& column) {
-  const auto range_of = [&](std::string_view what) {
-    const auto found = std::ranges::find(card.feature_names, derived_name(column, what));
-    return found == card.feature_names.end()
-               ? TrainedRange()
-               : range_of_input(card, static_cast<std::size_t>(found - card.feature_names.begin()));
-  };
-  if (card.data.series.derive == Derive::Statistics)
-    return {range_of("min").low, range_of("max").high};
-  if (std::ranges::count(card.data.target_columns, column) == 0 && !has_no_level(card.data, column))
-    return range_of("last");
-  // Single steps are more erratic than values, and a wrong unit is a large factor.
-  const TrainedRange steps = range_of("-1");
-  const float reach = 2 * std::max(-steps.low, steps.high);
-  return {-reach, reach, true};
-}
+  bool has_wild_values() const {
+    return is_regression(card_.model.loss) && card_.data.outliers != OutlierRule::Keep;
+  }
+
+  TrainedRange of_input(std::size_t input) const {
+    const TrainedRange fleet = of_fleet(input);
+    const bool is_seen = !card_.seen.low.empty();
+    TrainedRange range = is_seen ? of_file(input) : fleet;
+    if (has_wild_values() && !exempt_.contains(column_of(input))) {
+      const float margin = is_seen ? 0.1F * (range.high - range.low) : 0;
+      range.tame_low = std::min(fleet.low, range.low - margin);
+      range.tame_high = std::max(fleet.high, range.high + margin);
+    }
+    return card_.seen.is_partial ? joined(range, fleet) : range;
+  }
+
+  TrainedRange of_derived(const std::string& column) const {
+    const auto range_of = [&](std::string_view what) {
+      const auto found = std::ranges::find(card_.feature_names, derived_name(column, what));
+      return found == card_.feature_names.end()
+                 ? TrainedRange()
+                 : of_input(static_cast<std::size_t>(found - card_.feature_names.begin()));
+    };
+    const TrainedRange last = range_of("last");
+    if (card_.data.series.derive == Derive::Statistics) {
+      const TrainedRange low = range_of("min"), high = range_of("max");
+      if (std::isinf(low.low)) return last;  // A short window has its rows as inputs.
+      return {low.low, high.high, false, std::min(low.tame_low, last.tame_low),
+              std::max(high.tame_high, last.tame_high)};
+    }
+    if (std::ranges::count(card_.data.target_columns, column) == 0 &&
+        !has_no_level(card_.data, column))
+      return last;
+    const TrainedRange steps = range_of("-1");
+    if (std::isfinite(steps.tame_low))
+      return {steps.tame_low, steps.tame_high, true, steps.tame_low, steps.tame_high};
+    // Single steps are more erratic than values, and a wrong unit is a large factor.
+    const float reach = 2 * std::max(-steps.low, steps.high);
+    return {-reach, reach, true};
+  }
+
+ private:
+  static float entry(const std::vector<float>& values, std::size_t input) {
+    return values[values.size() == 1 ? 0 : input];
+  }
+
+  static TrainedRange joined(TrainedRange range, const TrainedRange& other) {
+    range.low = std::min(range.low, other.low);
+    range.high = std::max(range.high, other.high);
+    return range;
+  }
+
+  std::string column_of(std::size_t input) const {
+    const SeriesSpec& series = card_.data.series;
+    if (card_.feature_names.empty()) return "";
+    const std::string& name =
+        card_.feature_names.at(series.keeps_windows() ? input / series.rows : input);
+    return series.derives() ? name.substr(0, name.rfind(':')) : name;
+  }
+
+  TrainedRange of_file(std::size_t input) const {
+    return {entry(card_.seen.low, input), entry(card_.seen.high, input)};
+  }
+
+  /// Boards do not send their smallest and largest values, which are single cells.
+  TrainedRange of_fleet(std::size_t input) const {
+    const Normalisation& scale = card_.normalisation;
+    if (scale.mean.empty() || (card_.model.input.size() > 1 && !card_.data.series.windows()))
+      return {};
+    const float mean = entry(scale.mean, input), deviation = entry(scale.deviation, input);
+    const bool is_rare = card_.seen.is_partial && rests(of_file(input), mean, deviation);
+    const float reach = (is_rare ? 100.0F : 10.0F) * deviation;
+    return {mean - reach, mean + reach};
+  }
+
+  /// True if an input rests near the fleet's mean here, so that its deviation comes from rare
+  /// values of other boards. One value in 10,000 is 100 deviations away. Constants have the
+  /// deviation 1.
+  static bool rests(const TrainedRange& own, float mean, float deviation) {
+    return deviation != 1 && 2 * (own.high - own.low) < deviation &&
+           5 * std::abs(std::min(std::max(mean, own.low), own.high) - mean) < deviation;
+  }
+
+  const ModelCard& card_;
+  std::set<std::string> exempt_;  // words, times and targets
+};
 
 }  // namespace trained_inputs_detail
 
+std::vector<TrainedRange> tame_ranges(const ModelCard& card) {
+  const trained_inputs_detail::RangeFinder finder(card);
+  // The cells of windows are dropped before their statistics are computed.
+  if (!finder.has_wild_values() || !data_key("outliers").is_for(card.data.format) ||
+      card.data.series.derive == Derive::Statistics)
+    return {};
+  std::vector<TrainedRange> ranges(card.inputs_count());
+  for (std::size_t input = 0; input < ranges.size(); ++input)
+    ranges[input] = finder.of_input(input);
+  return ranges;
+}
+
 std::optional<TrainedInputs> trained_inputs(const ModelCard& card) {
-  using namespace trained_inputs_detail;
-  const auto format = find_format(card.data.format);
-  if (!format || !(*format)->supports("missing")) return std::nullopt;
+  const trained_inputs_detail::RangeFinder finder(card);
+  if (!data_key("missing").is_for(card.data.format)) return std::nullopt;
   TrainedInputs inputs{card.rows};
   const SeriesSpec& series = card.data.series;
   // The score of running inputs tells how unusual they are.
   if (series.derive == Derive::Running) return inputs;
   if (series.derives()) {
     for (const std::string& column : source_columns(card.data, card.feature_names))
-      inputs.ranges.push_back(range_of_derived(card, column));
+      inputs.ranges.push_back(finder.of_derived(column));
     return inputs;
   }
   for (std::size_t column = 0; column < card.columns_count(); ++column)
-    inputs.ranges.push_back(range_of_input(card, column * std::max<std::size_t>(1, series.rows)));
+    inputs.ranges.push_back(finder.of_input(column * std::max<std::size_t>(1, series.rows)));
   for (const std::size_t column : logarithm_places(card.data.table, card.feature_names)) {
     TrainedRange& range = inputs.ranges[column];
-    range = {signed_exp(range.low), signed_exp(range.high)};
+    for (float* end : {&range.low, &range.high, &range.tame_low, &range.tame_high})
+      *end = signed_exp(*end);
   }
   return inputs;
 }

@@ -42,6 +42,7 @@ class ModelCheckStep final : public RowFilter {
     const bool is_new = !reading().is_old(row.line);
     empty_ += is_empty && is_new ? 1 : 0;
     if (!is_empty) check(row, is_new);
+    if (spec().series.derive == Derive::Statistics) drop_wild_cells(row);
     return RowFilter::add(row);
   }
 
@@ -139,6 +140,16 @@ class ModelCheckStep final : public RowFilter {
     }
   }
 
+  /// One cell would move many statistics. For other models, Predictor drops the wild inputs.
+  void drop_wild_cells(InputRow& row) {
+    const std::vector<TrainedRange>& ranges = reading().options.trained->ranges;
+    tame_.clear();
+    append_floats(row.features, tame_);
+    for (std::size_t i = 0; ranges.size() == width_ && i < width_; ++i)
+      if (ranges[i].is_wild(tame_[i])) tame_[i] = NAN;
+    row.features = std::span<const float>(tame_);
+  }
+
   static std::string outside_text(const Column& column) {
     return column.range.warning(column.name, column.outside, column.example);
   }
@@ -156,6 +167,7 @@ class ModelCheckStep final : public RowFilter {
                         !reading().options.is_followed;
   std::size_t width_ = 0;
   std::vector<Column> columns_;
+  std::vector<float> tame_;
   std::vector<float> measured_;                         // the row's value of each
   std::map<std::string, std::vector<float>> previous_;  // those of each group's last row
   std::uint64_t rows_ = 0, empty_ = 0;

@@ -227,7 +227,8 @@ void read_numbers(CardReader& reader, ModelCard& card) {
   card.normalisation = {reader.numbers("mean"), reader.numbers("deviation")};
   card.target_normalisation = {reader.numbers("target_mean"), reader.numbers("target_deviation")};
   card.missing = reader.numbers("missing");
-  card.seen = {reader.numbers("lowest"), reader.numbers("highest")};
+  card.seen = {reader.numbers("lowest"), reader.numbers("highest"),
+               reader.has_word("range", "partial")};
   read_quantiles(reader, card.normal_errors);
   card.job = reader.text("job");
   card.round = reader.count("round");
@@ -417,6 +418,7 @@ Metadata to_metadata(const ModelCard& card) {
   add_numbers(metadata, "missing", card.missing_values());
   add_numbers(metadata, "lowest", card.seen.low);
   add_numbers(metadata, "highest", card.seen.high);
+  if (card.seen.is_partial) metadata.emplace_back("range", "partial");
   if (!card.normal_errors.empty())
     metadata.emplace_back("normal_errors", quantiles_json(card.normal_errors));
   add_baseline(metadata, card.baseline);

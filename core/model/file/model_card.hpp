@@ -31,6 +31,7 @@ struct ErrorQuantile {
 /// used for all features; none: unknown.
 struct InputRange {
   std::vector<float> low, high;
+  bool is_partial = false;  ///< the normalisation shows that the training had other data, too
 
   bool operator==(const InputRange&) const = default;
 };
