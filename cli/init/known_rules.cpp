@@ -7,6 +7,7 @@
 #include "core/data/derived/changes.hpp"
 #include "core/data/settings/keys.hpp"
 #include "core/input/features/step.hpp"
+#include "core/input/known_table.hpp"
 #include "core/input/table/csv_table.hpp"
 #include "core/job/data_values.hpp"
 #include "core/job/job.hpp"
@@ -20,6 +21,8 @@ class StepCorrelation final : public RowSink {
  public:
   explicit StepCorrelation(const DataSpec& spec) : spec_(spec) {}
 
+  bool has_local_times = false;
+
   Status begin(const RowLayout& layout) override {
     for (std::size_t i = 0; i < layout.columns.size(); ++i)
       if (is_known_column(spec_, layout.columns[i])) sums_.try_emplace(i);
@@ -28,6 +31,7 @@ class StepCorrelation final : public RowSink {
 
   Status add(InputRow& row) override {
     if (!row.has_features() || row.targets.empty()) return {};
+    has_local_times = has_local_times || (row.time && !row.time->has_offset);
     std::vector<float> values;
     append_floats(row.features, values);
     values.push_back(row.targets[0]);
@@ -61,19 +65,12 @@ class StepCorrelation final : public RowSink {
   std::map<std::uint32_t, std::vector<float>> last_;
 };
 
-Result<double> fit_of(const DataSpec& spec, const Sources& sources, const DataFiles& files) {
-  Reading reading{spec, files};
-  StepCorrelation steps(spec);
-  if (auto read = read_rows(reading, sources, steps); !read) return read.error();
-  return steps.sum_of_squares();
-}
-
-/// Only its downloads state an offset above the header.
-bool is_of_open_meteo(const std::string& path, const DataFiles& files) {
+/// Only the downloads of Open-Meteo state an offset and a zone above the header.
+ReadFindings stated_in(const std::string& path, const DataFiles& files) {
   auto bytes = ByteStream::open(path, files);
   const DataSpec any;
   Reading reading{any, files};
-  return bytes && CsvTable(reading, *bytes).read_start() && reading.found.stated_offset_ms;
+  return bytes && CsvTable(reading, *bytes).read_start() ? reading.found : ReadFindings();
 }
 
 }  // namespace known_rules_detail
@@ -86,20 +83,23 @@ Status add_known_rules(JobDraft& draft, const std::string& known_file, const Sou
   auto job = parse_job(job_text(draft, 1), "the job for these data");
   if (!job) return job.error();
   std::vector<std::vector<KnownRule>> choices{{CoveredRows},
-                                              {CoveredRows, SummerTime, PrecedingMeans},
-                                              {CoveredRows, SummerTime},
+                                              {CoveredRows, FileZone, PrecedingMeans},
+                                              {CoveredRows, FileZone},
                                               {CoveredRows, PrecedingMeans}};
-  if (is_of_open_meteo(known_file, files))
-    std::rotate(choices.begin(), choices.begin() + 1, choices.end());
+  const ReadFindings stated = stated_in(known_file, files);
+  if (stated.stated_offset_ms) std::rotate(choices.begin(), choices.begin() + 1, choices.end());
   DataSpec best = job->data;
   double best_fit = -1;
   for (const std::vector<KnownRule>& rules : choices) {
     job->data.series.known_rules = rules;
-    const auto fit = fit_of(job->data, sources, files);
-    if (!fit) return fit.error();
-    if (*fit < best_fit + kClearGain) continue;
+    Reading reading{job->data, files};
+    StepCorrelation steps(job->data);
+    if (auto read = read_rows(reading, sources, steps); !read) return read;
+    if (steps.sum_of_squares() < best_fit + kClearGain) continue;
     best = job->data;
-    best_fit = *fit;
+    best_fit = steps.sum_of_squares();
+    if (!steps.has_local_times || !names_local_zone(stated.stated_zone))
+      std::erase(best.series.known_rules, FileZone);
   }
   draft.data.push_back({"known_rules", toml_value(data_key("known_rules"), best)});
   return {};

@@ -107,6 +107,7 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
     rows.table.has_groups_ = !group_column.empty();
     rows.table.units_ = reading.found.units;
     rows.table.offset_ms_ = reading.found.stated_offset_ms;
+    rows.table.zone_name_ = reading.found.stated_zone;
     return std::move(rows.table);
   };
   auto table = read_with(spec.series.group_column);
@@ -128,11 +129,12 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
         "the file has no dates, or its dated rows have no values for the columns in data.known",
         "give the file a column of times such as 2025-03-01T10:00, and a value for each time");
   table->path_ = path;
-  table->apply_rules(spec.series, files);
+  if (auto applied = table->apply_rules(spec.series, files); !applied)
+    return with_place({path}, applied.error());
   return table;
 }
 
-void KnownTable::apply_rules(const SeriesSpec& series, const DataFiles& files) {
+Status KnownTable::apply_rules(const SeriesSpec& series, const DataFiles& files) {
   using namespace known_table_detail;
   constexpr std::int64_t kSeasonMs = std::int64_t{91} * 86'400'000;
   const auto has = [&](KnownRule rule) {
@@ -151,6 +153,11 @@ void KnownTable::apply_rules(const SeriesSpec& series, const DataFiles& files) {
         files.zone_offset_ms(newest_->latest_utc_ms(0) - i * kSeasonMs) == offset_ms_ ? 1 : 0;
   if (has(KnownRule::SummerTime) && seasons % 4 > 0) zone_ = files.zone_offset_ms;
   may_shift_ = offset_ms_ && newest_->has_clock && seasons < 4;
+  if (!has(KnownRule::FileZone) || !offset_ms_ || !names_local_zone(zone_name_)) return {};
+  auto zone = read_time_zone(zone_name_, files);
+  if (!zone) return zone.error();
+  zone_ = *std::move(zone);
+  return {};
 }
 
 std::int64_t KnownTable::own_ms(const WrittenTime& time, std::int64_t ahead_ms) const {
@@ -166,15 +173,19 @@ bool KnownTable::shares_clock(const WrittenTime& time) const {
 }
 
 std::string KnownTable::doubt_of_clock(const WrittenTime& time) const {
+  if (!time.has_offset && zone_ && !zone_name_.empty() && !names_local_zone(zone_name_))
+    return path_ +
+           " is in UTC, but \"summer_time\" in data.known_rules puts the log into this machine's "
+           "time zone; if the log is in UTC too, remove that rule and train again";
   if (time.has_offset || zone_ || (offset_ms_ != 0 && !may_shift_)) return "";
   if (offset_ms_ != 0)
     return path_ +
            " has one UTC offset for all rows, so it is an hour off in some months if the log "
-           "follows summer time; write the log's times with their offset, or give this machine the "
-           "log's time zone and list \"summer_time\" in data.known_rules";
+           "follows summer time; write the log's times with their offset, or download the file "
+           "with the log's time zone and list \"file_zone\" in data.known_rules";
   return path_ +
          " is in UTC, and the times of the log have no UTC offset; if they are local times, "
-         "download the file with timezone=auto";
+         "download the file with timezone=auto, and list \"file_zone\" in data.known_rules";
 }
 
 std::string KnownTable::doubt_of_values(const std::string& column,

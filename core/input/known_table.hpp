@@ -11,6 +11,7 @@
 #include "core/data/notes.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/table/written_time.hpp"
+#include "core/input/time_zone.hpp"
 #include "core/input/trained_inputs.hpp"
 
 namespace signet {
@@ -42,7 +43,7 @@ class KnownTable {
 
  private:
   bool shares_clock(const WrittenTime& time) const;
-  void apply_rules(const SeriesSpec& series, const DataFiles& files);
+  Status apply_rules(const SeriesSpec& series, const DataFiles& files);
   std::int64_t own_ms(const WrittenTime& time, std::int64_t ahead_ms) const;
   class Collector;
   struct Column {
@@ -57,9 +58,15 @@ class KnownTable {
   std::map<std::string, std::string> units_;
   std::optional<std::int32_t> offset_ms_;  // of times without one, if the file states it
   std::optional<WrittenTime> newest_;
-  decltype(DataFiles::zone_offset_ms) zone_;  // of the log, with KnownRule::SummerTime
+  std::string zone_name_;   // that the file states
+  ZoneOffset zone_;         // of the log, by data.known_rules
   bool may_shift_ = false;  // a log's local times may have another offset in some months
 };
+
+/// True for the name of a zone other than UTC.
+inline bool names_local_zone(const std::string& name) {
+  return !name.empty() && name != "GMT" && name != "UTC";
+}
 
 /// The names of a table's columns. Fails like Table::read_start().
 Result<std::vector<std::string>> known_table_columns(const std::string& path,

@@ -166,20 +166,21 @@ class OutsideFiles(Workbench):
             result = json.loads(self.signet("evaluate", "m.safetensors", ending, "--json").stdout)
             self.assertEqual(result["accuracy"], 1)
 
-    def weather_job(self, column: str, late: int = 0, days: int = 20, summer: bool = False) -> list[str]:
+    def weather_job(self, column: str, late: int = 0, days: int = 20, summer: bool = False,
+                    place: str = "3600,Europe/Vienna") -> list[str]:
         """A log of 20 days around the start of summer time, and a download whose values come `late` hours after it."""
         dice, change = random.Random(3), datetime(2025, 3, 30, 2)
         sun = {change + i * HOUR: dice.randrange(100) for i in range(-240, 250)}
         self.write_table("log.csv", ["time", "kw"], [
             (time + (summer and time >= change) * HOUR, value / 10) for time, value in sun.items()][:480])
-        self.write("sky.csv", f"latitude,utc_offset_seconds\n50,3600\n\ntime,{column}\n" + "".join(
+        self.write("sky.csv", f"utc_offset_seconds,timezone\n{place}\n\ntime,{column}\n" + "".join(
             [f"{time + late * HOUR:%FT%R},{value}\n" for time, value in sun.items()][480 - 24 * days:]))
         return ["log.csv", *FORECAST, "--known", column, "--known-file", "sky.csv"]
 
-    @mock.patch.dict(os.environ, TZ="CET-1CEST,M3.5.0,M10.5.0/3")
+    @mock.patch.dict(os.environ, TZ="EST5EDT,M3.2.0,M11.1.0")
     def test_weather_is_matched_with_the_hours_of_the_log(self) -> None:
         for late, summer in (1, True), (0, True), (1, False), (0, False):
-            rules = ["summer_time"] * summer + ["preceding_means"] * late
+            rules = ["file_zone"] * summer + ["preceding_means"] * late
             data = self.init(*self.weather_job("direct_radiation", late, summer=summer))
             self.assertEqual(data["known_rules"], ["covered_rows", *rules])
             self.train("log.csv", 200)
@@ -187,12 +188,31 @@ class OutsideFiles(Workbench):
             rows = self.predict("m.safetensors", "log.csv")[-103:]
             self.assertLess(sum(abs(float(row["kw"]) - true) for row, true in zip(rows, kw)) / 100, 1)
 
+    def test_a_forecast_does_not_depend_on_the_zone_of_the_machine(self) -> None:
+        def in_zones() -> list[str]:
+            commands = [["env", f"TZ={zone}", "signet", "predict", "m.safetensors", "log.csv"]
+                        for zone in ("UTC0", "GMT0BST,M3.5.0/1,M10.5.0", "CET-1CEST,M3.5.0,M10.5.0/3")]
+            return [self.run_command(command).stdout for command in commands]
+
+        for place, rules in ("3600,Europe/Vienna", ["file_zone"]), ("0,GMT", []):
+            data = self.init(*self.weather_job("cloud_cover", summer=bool(rules), place=place))
+            self.assertEqual(set(data["known_rules"]) - {"covered_rows", "preceding_means"}, set(rules))
+            self.train("log.csv", 20)
+            self.assertEqual(len(set(in_zones())), 1)
+        # Earlier jobs keep their rule, which takes the zone of the machine.
+        self.write("job.toml", (self.folder / "job.toml").read_text().replace('"covered_rows"', '"summer_time"'))
+        self.train("log.csv", 20)
+        self.assertEqual(len(set(in_zones())), 2)
+        british = ["env", "TZ=GMT0BST,M3.5.0/1,M10.5.0", "signet", "evaluate", "m.safetensors", "log.csv"]
+        self.assertIn("puts the log into this machine's time zone", self.run_command(british).stderr)
+
     @mock.patch.dict(os.environ, TZ="UTC0")
     def test_short_weather_and_another_zone_are_named(self) -> None:
-        self.init(*self.weather_job("cloud_cover", days=8))
+        self.init(*self.weather_job("cloud_cover", days=8, place="3600,"))
         self.assertIn("288 of 480 rows lack known values, and are left out", self.log)
         self.assertIn("sky.csv has one UTC offset", self.log)
-        self.assertIn("432 of 480", self.signet("init", *self.weather_job("cloud_cover", days=2), code=4).stderr)
+        short = self.weather_job("cloud_cover", days=2, place="3600,")
+        self.assertIn("432 of 480", self.signet("init", *short, code=4).stderr)
 
 
 if __name__ == "__main__":

@@ -20,7 +20,10 @@ enum class TimeFeature { Hour, Weekday };
 enum class Derive { None, Changes, Statistics, Running };
 
 /// How a file of known inputs is matched with the log; see docs/forecasts.md.
-enum class KnownRule { CoveredRows, SummerTime, PrecedingMeans };
+enum class KnownRule { CoveredRows, SummerTime, PrecedingMeans, FileZone };
+
+/// From this data.gap_s on, the readings of a long table are states; see docs/data.md.
+inline constexpr std::int64_t kStateHoldS = 604'800;
 
 /// The job's settings for rows that follow each other in time.
 struct SeriesSpec {

@@ -116,14 +116,16 @@ Result<bool> CsvTable::split_first_lines() {
 
 /// Open-Meteo describes the place in a table of one row. Tables of current, hourly and daily values
 /// follow.
-std::optional<std::int32_t> CsvTable::stated_offset_ms() const {
+std::string CsvTable::stated(std::string_view name) const {
   if (lines_.size() < 3 || lines_[0].cells.size() != lines_[1].cells.size() ||
       lines_[2].cells[0] != "time")
-    return std::nullopt;
-  const auto name = std::ranges::find(lines_[0].cells, "utc_offset_seconds");
-  if (name == lines_[0].cells.end()) return std::nullopt;
-  const double seconds =
-      parse_number(lines_[1].cells.begin()[name - lines_[0].cells.begin()]).value_or(NAN);
+    return "";
+  const auto at = std::ranges::find(lines_[0].cells, name);
+  return at == lines_[0].cells.end() ? "" : lines_[1].cells.begin()[at - lines_[0].cells.begin()];
+}
+
+std::optional<std::int32_t> CsvTable::stated_offset_ms() const {
+  const double seconds = parse_number(stated("utc_offset_seconds")).value_or(NAN);
   return std::abs(seconds) < 86'400 ? std::optional(static_cast<std::int32_t>(1000 * seconds))
                                     : std::nullopt;
 }
@@ -394,6 +396,7 @@ Result<TableStart> CsvTable::find_start() {
         "the line holds values (" + names_text(header->cells) + ") instead of column names",
         "add a header line above it, or list the names in data.header", Cause::NoHeader);
   reading_.found.stated_offset_ms = stated_offset_ms();
+  reading_.found.stated_zone = stated("timezone");
   has_sections_ = reading_.found.stated_offset_ms.has_value();
   start.header = std::move(header->cells);
   start.above.assign(lines_.begin(), header);

@@ -43,6 +43,7 @@ class CsvTable final : public Table {
   Cells absent_keys() const;
   bool has_header_and_row() const;
   std::size_t header_index() const;
+  std::string stated(std::string_view name) const;
   std::optional<std::int32_t> stated_offset_ms() const;
   bool lacks_header() const;
   bool borrow_header(TableStart& start);
