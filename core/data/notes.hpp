@@ -35,6 +35,9 @@ struct DataNotes {
   /// The distinct words, sorted, of each category whose words are to be gathered.
   std::map<std::string, std::vector<std::string>> words = {};
   RowTraits rows = {};
+  /// Rows that are left out for being further apart than the job allows; 0 unless they cover a
+  /// tenth of the time, or are the newest of a series.
+  std::uint64_t slow_rows = 0;
 
   bool operator==(const DataNotes&) const = default;
 };

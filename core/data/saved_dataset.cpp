@@ -37,10 +37,10 @@ void for_each_field(Fields& record, Each& each) {
       record;
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
-         series, remarks, words, traits] = notes;
+         series, remarks, words, traits, slow_rows] = notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
-  each(words), each(traits.units);  // Windows, which have an interval, are not saved.
+  each(words), each(traits.units);  // Windows, which have an interval and slow rows, are not saved.
   each(stretch_ms), each(times_ms);
 }
 

@@ -327,6 +327,7 @@ DataSummary Dataset::summarise(std::size_t entries) const {
   summary.class_samples = samples_of_classes(labels_);
   if (!labels_.empty()) summary.labels_digest = digest(std::as_bytes(labels()));
   summary.lines_left_out = notes_->lines_left_out;
+  summary.slow_rows = notes_->slow_rows;
   summary.row_interval_ms = notes_->rows.interval_ms;
   if (targets_.empty()) return summary;
   DataSummary targets;

@@ -54,6 +54,7 @@ struct DataSummary {
   std::vector<std::uint8_t> empty_tenths = {};
   /// The board has too few held-out samples, and evaluates only the recall of its classes.
   bool only_recall = false;
+  std::uint64_t slow_rows = 0;  ///< see DataNotes
 
   bool operator==(const DataSummary&) const = default;
 };

@@ -35,6 +35,7 @@ class ResampleStep final : public RowFilter {
     Series& series = series_of(row);
     const std::int64_t ms = row.time->latest_utc_ms(0);
     const auto before = std::exchange(series.last_ms, ms);
+    shares_.add_step(before ? ms - *before : interval_ms_);
     if (before && !has_readings_) series.pace.add(ms - *before);
     // No window is complete before its third row.
     if (!has_readings_ && !series.pace.is_known() && series.first_rows.size() < kWaitingMax) {
@@ -151,6 +152,7 @@ class ResampleStep final : public RowFilter {
     }
     if (!has_future_rows_) series.means.complete(values_);
     std::ranges::replace(values_, kUnavailable, NAN);
+    shares_.read_ms += interval_ms_;
     return pass_on(row, false);
   }
 
@@ -165,6 +167,7 @@ class ResampleStep final : public RowFilter {
       return {};
     }
     of_nights_ += mean.readings == 0 && mean.is_night ? 1 : 0;
+    (mean.readings > 0 ? shares_.read_ms : shares_.filled_ms) += interval_ms_;
     series.passed_ms = ms;
     values_ = std::move(mean.values);
     InputRow row{.line = series.line,
@@ -203,6 +206,7 @@ class ResampleStep final : public RowFilter {
   }
 
   const SeriesSpec& series_ = spec().series;
+  TimeShares& shares_ = reading().found.time_shares;
   /// Rows at the end of the log may have known inputs, but no target yet.
   bool has_future_rows_ =
       !series_.known_columns.empty() && series_.known_file.empty() && spec().table.interval_ms == 0;

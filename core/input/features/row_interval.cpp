@@ -38,8 +38,10 @@ class RowIntervalStep final : public RowFilter {
     if (steps_ms_.size() < kMeasuredSteps) steps_ms_.push_back(step_ms);
     if (wanted_ms == 0) return RowFilter::add(row);
     pace.add(step_ms, wanted_ms);
-    if (pace.steps > 1 && pace.mostly(pace.longer) && pace.longer[0])
-      return refuse(row.line, step_ms);
+    const bool is_slow = pace.steps > 1 && pace.mostly(pace.longer) && pace.longer[0];
+    pace.refused_run = is_slow ? pace.refused_run + 1 : 0;
+    count_time(step_ms, is_slow);
+    if (is_slow) return refuse(row.line, step_ms);
     // The first row of each interval is kept, so that the choice does not depend on the start.
     if (!pace.mostly(pace.shorter) || ms / wanted_ms != *before / wanted_ms)
       return RowFilter::add(row);
@@ -57,7 +59,13 @@ class RowIntervalStep final : public RowFilter {
       return error_in({file_}, ErrorKind::Mismatch, too_slow_, remedy(), Cause::OtherInterval);
     if (refused_ > 0)
       reading().remark(std::to_string(refused_) + " of " + std::to_string(rows_) +
-                       " rows are left out, because " + too_slow_);
+                       " rows are left out, because " + too_slow_ + "; " + remedy_of_part());
+    const auto has_slowed = [](const auto& pace) {
+      return pace.second.refused_run >= kRecentSteps;
+    };
+    if (10 * refused_ms_ > reading().found.time_shares.span_ms ||
+        std::ranges::any_of(paces_, has_slowed))
+      reading().found.notes.slow_rows = refused_;
     return RowFilter::finish();
   }
 
@@ -71,7 +79,7 @@ class RowIntervalStep final : public RowFilter {
     SeriesClock clock;
     std::optional<std::int64_t> last_ms;
     Flags longer, shorter;  ///< than the wanted interval; the newest is bit 0
-    std::size_t steps = 0;
+    std::size_t steps = 0, refused_run = 0;
 
     void add(std::int64_t step_ms, std::int64_t wanted_ms) {
       (longer <<= 1).set(0, is_clearly_longer(step_ms, wanted_ms));
@@ -93,7 +101,23 @@ class RowIntervalStep final : public RowFilter {
   std::string remedy() const {
     return reading().options.trained == nullptr
                ? "set data.row_interval to the logging interval of the slowest board"
-               : "log more often, or train a model on data logged at this slower interval";
+               : "log more often, or " + remedy_of_part();
+  }
+  std::string remedy_of_part() const {
+    return "add data.interval = \"" + time_span_text(wanted_interval_ms()) +
+           "\" to the job, or let `signet init` write a new job for this log, and train again";
+  }
+
+  void count_time(std::int64_t step_ms, bool is_refused) {
+    TimeShares& shares = reading().found.time_shares;
+    const std::int64_t wanted_ms = wanted_interval_ms();
+    refused_ms_ += is_refused ? step_ms : 0;
+    if (spec().table.resamples) {  // The resampler has counted this row.
+      shares.read_ms -= is_refused ? wanted_ms : 0;
+      return;
+    }
+    shares.add_step(step_ms);
+    if (!is_refused) shares.read_ms += is_clearly_longer(step_ms, wanted_ms) ? wanted_ms : step_ms;
   }
 
   Status refuse(std::uint64_t line, std::int64_t step_ms) {
@@ -109,6 +133,7 @@ class RowIntervalStep final : public RowFilter {
   std::map<std::string, Pace, std::less<>> paces_;
   std::vector<std::int64_t> steps_ms_;
   std::uint64_t rows_ = 0, thinned_ = 0, refused_ = 0;
+  std::int64_t refused_ms_ = 0;
 };
 
 }  // namespace

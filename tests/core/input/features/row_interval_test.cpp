@@ -50,6 +50,18 @@ TEST_CASE("the slower part of a log is left out", "[input][interval]") {
   REQUIRE(data);
   CHECK(data->size() == 100 + 15);  // The pace has changed after 16 of 20 steps.
   CHECK(data->notes().remarks.at(0).find("84 of 200 rows are left out") != std::string::npos);
+  CHECK(data->notes().remarks.at(0).find("add data.interval = \"5min\"") != std::string::npos);
+}
+
+TEST_CASE("slow rows are reported if they are many, or the newest", "[input][interval]") {
+  const auto reported = [](const std::string& text) {
+    return load(windows(300), text)->summarise(0).slow_rows;
+  };
+  const std::string fast = rows(0, 600'000, 300);
+  CHECK(reported(fast) == 0);
+  CHECK(reported(fast + rows(600'000, 630'000, 600)) == 34);
+  CHECK(reported(fast + rows(600'000, 630'000, 600) + rows(630'000, 660'000, 300)) == 0);
+  CHECK(reported(fast + rows(600'000, 720'000, 600) + rows(720'000, 750'000, 300)) == 185);
 }
 
 TEST_CASE("jitter and lost rows are no other interval", "[input][interval]") {
