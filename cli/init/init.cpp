@@ -1,6 +1,7 @@
 #include "cli/init/init.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <filesystem>
 #include <map>
@@ -15,6 +16,7 @@
 #include "cli/init/class_list.hpp"
 #include "cli/init/known_rules.hpp"
 #include "cli/init/media_job.hpp"
+#include "cli/init/split_sensors.hpp"
 #include "cli/init/stretch_choice.hpp"
 #include "cli/init/table_job.hpp"
 #include "cli/init/time_spelling.hpp"
@@ -22,6 +24,7 @@
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/holdout/holdout.hpp"
+#include "core/data/names.hpp"
 #include "core/data/settings/media_words.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/description.hpp"
@@ -29,6 +32,7 @@
 #include "core/input/known_table.hpp"
 #include "core/input/load.hpp"
 #include "core/input/log_order.hpp"
+#include "core/input/rotated_logs.hpp"
 #include "core/input/sizes.hpp"
 #include "core/input/table/json_lines.hpp"
 #include "core/input/table/other_files.hpp"
@@ -133,6 +137,10 @@ Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& fil
                                 Findings& findings) {
   const auto whole = find_data(command, files);
   if (!whole && whole.error().kind != ErrorKind::Missing) return whole.error();
+  if (whole && !command.boards && !is_named_boards(command.data))
+    if (auto joined = check_split_sensors(command, whole->sources, files); !joined)
+      return Error{ErrorKind::Mismatch,
+                   joined.error().message + ". If they belong to different boards, add --boards"};
   FoundBoards boards{.paths =
                          find_board_paths(command, whole ? whole->format : nullptr,
                                           whole ? whole->sources : Sources(), files, findings)};
@@ -152,6 +160,8 @@ Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& fil
                    path + ": has another kind of data (" + std::string(found->format->name) +
                        ") than " + boards.paths[0] + " (" + std::string(boards.format->name) +
                        "); all boards of a job need the same kind"};
+    if (auto joined = check_split_sensors(command, found->sources, files); !joined)
+      return joined.error();
     boards.format = found->format;
     boards.sources.push_back(std::move(found->sources));
   }
@@ -230,10 +240,31 @@ void note_rare_class(const Dataset& data, Findings& findings) {
                   counted(rare->second, "sample")));
 }
 
+void note_time_shares(const TimeShares& time, const DataSpec& spec, Findings& findings) {
+  const std::int64_t used_ms = time.read_ms + time.filled_ms,
+                     all_ms = std::max(time.span_ms, used_ms);
+  if (all_ms == 0) return;
+  const auto percent = [&](std::int64_t ms) {
+    return std::lround(100 * static_cast<double>(ms) / static_cast<double>(all_ms));
+  };
+  findings.lines.push_back(fmt::format(
+      "of the log's time, {} % is read, {} % filled and {} % left out; data.gap_s sets {}",
+      percent(time.read_ms), percent(used_ms) - percent(time.read_ms), 100 - percent(used_ms),
+      spec.table.resamples ? "how long a reading holds" : "the longest gap within a window"));
+}
+
 Status check_table(const std::string& path, const Job& job, const DataFiles& files,
                    Findings& findings) {
-  const auto data = load_dataset(job.data, path, Part::Train, files, scratch_storage());
+  const DataStorage storage = scratch_storage();
+  TimeShares time;
+  const auto data = read_part(job.data, path, Part::Train, files, [&](const Sources& sources) {
+    Reading reading{job.data, files, {.storage = &storage}};
+    auto loaded = load_dataset(reading, sources, Part::Train, storage);
+    time = reading.found.time_shares;
+    return loaded;
+  });
   if (!data) return data.error();
+  note_time_shares(time, job.data, findings);
   const std::size_t held = split_holdout(*data, job.evaluate.holdout.value_or(0)).held.size();
   findings.lines.push_back(
       fmt::format("{}, of which {} are held out", counted(data->size(), "sample"), held));

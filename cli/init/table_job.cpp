@@ -111,9 +111,12 @@ class TableDrafter {
   void add_layout() {
     for (DraftKey& key : layout_keys(survey_)) draft_.data.push_back(std::move(key));
     // Each file with a label in its path is a recording of its own.
-    if (survey_.table.interval_ms > 0 && !command_.forecasts() &&
-        command_.label_from == LabelSource::Column && !has_whole_recordings())
-      add("resample", R"("yes")", "as means over time");
+    const bool resamples = survey_.table.interval_ms > 0 &&
+                           command_.label_from == LabelSource::Column && !has_whole_recordings();
+    if (resamples && !command_.forecasts()) add("resample", R"("yes")", "as means over time");
+    if (resamples && survey_.has_states)
+      add("gap_s", std::to_string(kStateHoldS),
+          "a state holds until its next line, for at most a week");
     draft_.kept_classes = survey_.kept_classes;
     if (const auto group = names(ColumnUse::Group);
         !group.empty() && survey_.table.interval_ms > 0 && window() == 0)

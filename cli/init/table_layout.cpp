@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -13,6 +15,9 @@
 #include "cli/init/table_times.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
+#include "core/data/names.hpp"
+#include "core/input/known_table.hpp"
+#include "core/input/row_intervals.hpp"
 #include "core/input/table/date_order.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/reading_times.hpp"
@@ -40,8 +45,19 @@ std::string sensor_named(const ReadingTimes& times, const std::string& text) {
   return place ? names[*place] : text;
 }
 
+/// The steady paces of the target, or else of the rows, except those beyond the horizon.
+std::set<std::int64_t> steady_paces(const InitCommand& command, const ReadingTimes& times) {
+  const std::string target = command.targets.empty() ? "" : sensor_named(times, command.targets[0]);
+  const auto found = times.paces_ms.find(times.steps.contains(target) ? target : "");
+  std::set<std::int64_t> paces;
+  if (found != times.paces_ms.end()) paces = found->second;
+  if (command.forecast.ahead_ms > 0)
+    paces.erase(paces.upper_bound(command.forecast.ahead_ms), paces.end());
+  return paces;
+}
+
 /// The shortest round interval that is not shorter than the usual one of the target, and at which
-/// most rows have a new reading. A short log keeps enough rows.
+/// most rows have a new reading; or the target's slowest pace. A short log keeps enough rows.
 std::int64_t fitting_interval(const InitCommand& command, const ReadingTimes& times) {
   const std::int64_t wanted =
       times.usual_ms(command.targets.empty() ? "" : sensor_named(times, command.targets[0]));
@@ -53,6 +69,8 @@ std::int64_t fitting_interval(const InitCommand& command, const ReadingTimes& ti
     if (times.fill(longer).rows < std::min(kRowsWanted, fill.rows)) break;
     chosen = longer;
   }
+  for (const std::int64_t pace : steady_paces(command, times))
+    if (9 * pace > 10 * chosen && times.fill(pace).rows >= kRowsWanted) chosen = pace;
   return chosen;
 }
 
@@ -134,17 +152,23 @@ class LayoutFinder {
       }
       if (!times) return times.error();
       if (times->is_long) return in_intervals(*times);
+      if (const auto of_sensors = scan_wider_long_table()) return in_intervals(*of_sensors);
     }
     spec_.series = {};
     auto plain = survey_tables(boards_, spec_, command_.label.value_or(""), named_, files_);
     if (!plain) return plain;
     const bool combines = command_.interval_ms > 0 || sensors_take_turns(*plain);
-    if (!combines && !command_.forecasts()) return plain;
+    if (!combines && !command_.needs_order()) return plain;
     const TableTimes of_rows = take_times(*plain);
     for (const std::string& target : command_.targets)
-      if (const auto place = find_name(plain->names(), target))
+      if (const auto place = find_name(plain->names(), target);
+          place && (combines || command_.forecasts()))
         find_meter_zeros(*plain, of_rows, *place);
-    if (!combines && !needs_means(command_, of_rows)) return plain;
+    if (!combines && !needs_means(command_, of_rows)) {
+      const auto slows = slows_down(*plain, of_rows);
+      if (!slows) return slows.error();
+      if (!*slows) return plain;
+    }
     // The means would hide these values.
     spec_.missing_codes = plain->missing_codes;
     if (command_.forecasts()) warnings_ = plain->warnings;
@@ -179,6 +203,47 @@ class LayoutFinder {
       return true;
     }
     return false;
+  }
+
+  /// A table with further columns, such as a quality, is long if the command names one of its
+  /// sensors.
+  std::optional<ReadingTimes> scan_wider_long_table() {
+    const auto header = known_table_columns(boards_[0].files[0].path, files_);
+    const auto value = header ? find_name(*header, "value") : std::nullopt;
+    if (!value || named_.empty() || find_name(*header, named_[0])) return std::nullopt;
+    DataSpec trial = spec_;
+    trial.table.value_column = (*header)[*value];
+    auto times = scan_readings(boards_[0].files, trial, files_, ScannedTables::Long);
+    if (!times || !times->steps.contains(sensor_named(*times, named_[0]))) return std::nullopt;
+    spec_ = trial;
+    if (!command_.group)
+      warnings_.push_back(
+          "of the columns " + names_text(*header) +
+          ", only the time, sensor and value are read; if another one names devices, "
+          "give it with --group");
+    return *std::move(times);
+  }
+
+  /// True if a device or period of any board is steadily slower than the other rows.
+  Result<bool> slows_down(const TableSurvey& plain, const TableTimes& of_rows) {
+    if (!of_rows.has_days || command_.label_from != LabelSource::Column) return false;
+    DataSpec spec = spec_;
+    for (const std::string& target : command_.targets)
+      if (const auto place = find_name(plain.names(), target))
+        spec.target_columns.push_back(plain.columns[*place].name);
+    std::set<std::int64_t> paces;
+    for (const Sources& board : boards_) {
+      const auto times = scan_readings(board.files, spec, files_, ScannedTables::Rows);
+      if (!times) return times.error();
+      paces.merge(steady_paces(command_, *times));
+    }
+    const std::int64_t usual_ms = of_rows.regular_interval_ms;
+    if (paces.empty() ||
+        !is_clearly_longer(*paces.rbegin(), usual_ms > 0 ? usual_ms : *paces.begin()))
+      return false;
+    notes_.push_back("some rows are " + time_span_text(*paces.rbegin()) +
+                     " apart, so faster rows become means over time; --interval sets their length");
+    return true;
   }
 
   /// Passes the columns of times and the group of a plain table on to its readings.
@@ -230,7 +295,10 @@ class LayoutFinder {
     if (command_.label) spec_.label_column = sensor_named(times, *command_.label);
     auto survey = survey_tables(boards_, spec_, spec_.label_column, named_, files_);
     if (!survey) return survey;
-    survey->warnings.insert(survey->warnings.end(), warnings_.begin(), warnings_.end());
+    survey->has_states = times.has_states;
+    survey->notes = notes_;
+    for (const std::string& warning : warnings_)
+      if (std::ranges::count(survey->warnings, warning) == 0) survey->warnings.push_back(warning);
     if (times.dates_are_guessed)
       survey->warnings.emplace_back(
           "the dates do not show whether the day or the month comes first; check data.dates");
@@ -246,7 +314,7 @@ class LayoutFinder {
   const InitCommand& command_;
   std::span<const Sources> boards_;
   const DataFiles& files_;
-  std::vector<std::string> named_, warnings_;
+  std::vector<std::string> named_, notes_, warnings_;
   DataSpec spec_;
 };
 
@@ -264,6 +332,8 @@ std::vector<DraftKey> layout_keys(const TableSurvey& survey) {
   if (survey.table.interval_ms > 0)
     keys.push_back({"interval", config::toml_text(time_span_text(survey.table.interval_ms)),
                     "the readings in each interval are combined into one row"});
+  if (!survey.table.value_column.empty())
+    keys.push_back({"value_column", config::toml_text(survey.table.value_column)});
   if (!survey.series.time_columns.empty())
     keys.push_back({"time_column", toml_list(survey.series.time_columns)});
   if (const DateOrder order = survey.series.dates; order != DateOrder::Unknown)

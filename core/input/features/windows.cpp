@@ -48,7 +48,9 @@ class WindowStep final : public RowFilter {
     if (const std::int64_t ms = resampled_interval_ms(spec()); ms > 0 && layout.has_times) {
       holds_ = estimates_ = false;
       reading().found.usual_interval_ms = ms;
-      if (series_.gap_s == 0) gap_s_ = gap_intervals_ * static_cast<float>(ms) / 1000;
+      // States leave no gaps, except where they are unknown.
+      if (series_.gap_s == 0 || (layout.has_readings && series_.gap_s >= kStateHoldS))
+        gap_s_ = gap_intervals_ * static_cast<float>(ms) / 1000;
     }
     return RowFilter::begin(layout);
   }

@@ -16,9 +16,14 @@ constexpr std::int64_t kMeansHourMs = 3'600'000;
 
 const SensorRhythm::Outlook& IntervalMeans::outlook_of(Sensor& sensor) const {
   if (sensor.outlook) return *sensor.outlook;
-  SensorRhythm::Outlook& outlook =
-      sensor.outlook.emplace(sensor.rhythm.outlook(rules_.interval_ms));
-  if (rules_.hold_ms > 0) outlook.until_ms = sensor.rhythm.last_ms() + rules_.hold_ms;
+  const SensorRhythm& rhythm = sensor.rhythm;
+  const bool is_state = rules_.has_states && rules_.hold_ms >= 1000 * kStateHoldS;
+  SensorRhythm::Outlook& outlook = sensor.outlook.emplace(
+      is_state ? rhythm.regular_outlook(rules_.interval_ms) : rhythm.outlook(rules_.interval_ms));
+  // An unavailable state has no value, except for the 0 of an inverter at night.
+  if (is_state) outlook.recurs = outlook.fades && !sensor.is_available;
+  if (rules_.hold_ms > 0 && !(is_state && outlook.recurs))
+    outlook.until_ms = rhythm.last_ms() + rules_.hold_ms;
   outlook.fades = outlook.fades && !(rules_.has_states && sensor.is_available);
   if (!sensor.is_available && !outlook.recurs) outlook.until_ms = now_ms_;
   return outlook;

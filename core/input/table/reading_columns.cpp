@@ -77,7 +77,7 @@ void find_tags(ReadingColumns& columns) {
 }
 
 void find_attributes(ReadingColumns& columns) {
-  if (!place_of_any(columns.names, {"last_changed"})) return;
+  if (!columns.has_states()) return;
   for (const std::string_view name :
        {"current_temperature", "hvac_action", "target_temp_high", "target_temp_low", "temperature",
         "action", "current_humidity", "humidity", "mode", "operation_mode"})
@@ -94,6 +94,10 @@ std::size_t width_needed(const ReadingColumns& columns) {
 }
 
 }  // namespace
+
+bool ReadingColumns::has_states() const {
+  return place_of_any(names, {"last_changed"}).has_value();
+}
 
 std::string ReadingColumns::sensor_of(const std::vector<std::string_view>& fields) const {
   std::string name;

@@ -24,6 +24,8 @@ struct ReadingColumns {
   std::size_t width_min = 0;  ///< a line of a long table may end after the columns that it needs
 
   bool is_long() const { return !sensor.empty(); }
+  /// True for Home Assistant's history, which has a line only when a state changes.
+  bool has_states() const;
   /// The parts with points between them. InfluxDB's default field "value" is left out.
   std::string sensor_of(const std::vector<std::string_view>& fields) const;
 };

@@ -241,6 +241,30 @@ TEST_CASE("a device that mostly rests keeps its state, and the share is named", 
         std::string::npos);
 }
 
+TEST_CASE("a state holds until its next line or `unavailable`, for at most a week",
+          "[resampling]") {
+  for (DataSpec spec : {forecast(1800), single_rows(1800)}) {
+    spec.series.gap_s = kStateHoldS;
+    Dice dice(7);
+    Log log;
+    for (std::int64_t day = 0; day < 6; ++day) {
+      dice.append(log, day * kDay, day * kDay + dice.between(17, 19) * kHour, 300, 300);
+      log.push_back({log.back().second + 300, 40});
+    }
+    std::string text = table_of({{"a", log}}, true);
+    text += std::to_string(kStart + 5 * kDay + 20 * kHour) + ",a,x,unavailable\n";
+    for (const std::int64_t day : {8, 18, 19}) text += line_of({day * kDay, 50}, "a,x");
+    const Log rows = Rows(spec, text).devices["a"];
+    log.push_back({5 * kDay + 20 * kHour, 0});
+    check_near(part_of(rows, 0, 8 * kDay), plain_means(log, 1800, kDay));
+    check_near(part_of(rows, 8 * kDay, 18 * kDay),
+               plain_means({{8 * kDay, 50}, {15 * kDay, 0}}, 1800, 7 * kDay));
+    if (spec.series.forecasts())
+      CHECK(parse_csv(spec, view_bytes(text), "t")->notes().series.find("from 3 series") !=
+            std::string::npos);
+  }
+}
+
 TEST_CASE("an interval that would make millions of rows is refused", "[resampling][slow]") {
   Log log;
   Dice(4).append(log, 0, 400 * kDay, kHour, kHour);
