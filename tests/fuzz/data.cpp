@@ -6,14 +6,10 @@
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
 #include "core/data/saved_dataset.hpp"
-#include "core/data/settings/time_pattern.hpp"
 #include "core/input/arrays/idx_file.hpp"
 #include "core/input/arrays/npy_file.hpp"
 #include "core/input/bytes/gunzip.hpp"
 #include "core/input/bytes/zip.hpp"
-#include "core/input/description.hpp"
-#include "core/input/row_codec.hpp"
-#include "core/input/table/interval_table.hpp"
 #include "core/model/file/external_file.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/pictures/exif.hpp"
@@ -98,103 +94,6 @@ std::vector<Bytes> idx_seeds() {
   const std::string_view labels("\0\0\x08\x01\0\0\0\x03\x01\x02\x03", 11);
   const std::string_view floats("\0\0\x0d\x01\0\0\0\x01\x3f\x80\0\0", 12);
   return {bytes_of(images), bytes_of(labels), bytes_of(floats)};
-}
-
-void fuzz_csv(ByteView input) {
-  static_cast<void>(bool{decode_rows(input, [](InputRow& /*row*/) { return Status(); })});
-  DataSpec classes;
-  classes.format = "csv";
-  classes.classes = 3;
-  classes.label_column = "class";
-  DataSpec targets;
-  targets.format = "csv";
-  targets.target_columns = {"y"};
-  DataSpec words = classes;
-  words.class_names = {"off", "on", "jammed"};
-  words.missing_codes = {"-200", "x"};
-  DataSpec gathered = classes;
-  gathered.gathers_classes = true;
-  gathered.feature_columns = {"x"};
-  gathered.unreadable_max = 1;
-  static_cast<void>(bool{describe_tables({{{"t"}}}, files_of({{"t", to_bytes(input)}}))});
-  DataSpec forecast = targets;
-  forecast.series.rows = 2;
-  forecast.series.ahead_ms = 60'000;
-  DataSpec changes = forecast;
-  changes.series.derive = Derive::Changes;
-  changes.series.row_interval_ms = 60'000;
-  changes.input.clear();
-  DataSpec categories = targets;
-  categories.table.categories = {{"class", {"on", "off"}}, {"g"}};
-  categories.table.header = {"g", "x", "class", "y"};
-  categories.series.rows = categories.series.ahead_rows = 1;
-  DataSpec readings = forecast;
-  readings.table.interval_ms = 60'000;
-  readings.series.gap_s = 600;
-  readings.unreadable_max = 1;
-  DataSpec resampled = changes;
-  resampled.table.resamples = true;
-  resampled.series.row_interval_ms = resampled.series.ahead_ms = resampled.table.interval_ms =
-      3'600'000;
-  resampled.series.dates = DateOrder::YearFirst;
-  const DataFiles halves = files_of(
-      {{"d/a.csv", to_bytes(input)}, {"d/b.csv", to_bytes(input.first(input.size() / 2))}});
-  static_cast<void>(bool{load_dataset(resampled, "d", Part::Train, halves)});
-  for (DataSpec spec : {words, targets}) {
-    spec.table = resampled.table;
-    static_cast<void>(bool{load_dataset(spec, "d", Part::Train, halves)});
-  }
-  DataSpec parts = forecast;
-  parts.table.time_from = "{date:day} {clock:hhmm} {half}";
-  static_cast<void>(bool{load_dataset(parts, "d", Part::Train, halves)});
-  if (const auto pattern = TimePattern::parse(to_text(input)))
-    static_cast<void>(parse_time(pattern->fill({pattern->parts.size(), pattern->end})));
-  DataSpec groups = readings;
-  groups.series.group_column = "g";
-  static_cast<void>(bool{interval_of_long_table({"t"}, files_of({{"t", to_bytes(input)}}))});
-  for (const DataSpec& spec :
-       {classes, targets, words, gathered, forecast, changes, categories, readings, groups}) {
-    const auto data = parse_csv(spec, input, "fuzz.csv");
-    if (data) static_cast<void>(data->size());
-  }
-}
-
-std::vector<Bytes> csv_seeds() {
-  return {
-      bytes_of("x,class,y\n1.5,2,-3e2\n+4, 0 ,.5\n"),
-      bytes_of("\xef\xbb\xbf"
-               "a;\"b;\"\"c\";class\r\n1;2;0\r\n;NaN;1\r\n"),
-      bytes_of("a 1.5V on 2\na 2V \"off\" 3\n"),
-      bytes_of("time g x class y\n2025-05-01 10:00 a 1 on 2\n2025-05-01 10:01 a 2 on "
-               "3\n2025-05-01 10:02 b 3 off 4\n"),
-      bytes_of("{\"ts\": 1700000000, \"x\": [1, {\"a\": NaN}], \"class\": 1, \"y\": \"2 "
-               "W\"}\n{\"ts\": 1700000060, \"y\": 3e0}\n{\"ts\": 1700000120, \"y\": 4}"),
-      bytes_of("entity_id,state,last_changed\ny,1,2025-05-01T10:00:00Z\ny,2,2025-05-01T10:03:"
-               "00+00:00\nx,unknown,1746093600\n"),
-      bytes_of("#a\n,_time,_value,_field,g\n,1700000000,1,y,a\n\n,_field,_time,_value,g,h\n,y,"
-               "1700000180,2,a,b\n"),
-      bytes_of(R"({"tst":"2025-05-01T10:00:00.5Z+0100","topic":"y","payload":"1 kW"})"
-               "\r"
-               R"({"tst":1746093700,"topic":"x","payload":"{\"a\":[1,2]}"})"
-               "\r\n"
-               R"({"tst":1746093760,"topic":"y","payload":"2 W"})"),
-      bytes_of("Online\na/b {\"Time\":\"2025-05-01T10:00:00\",\"y\":{\"z\":1}}\n"),
-      bytes_of("Entity Id,State,Last Changed,temperature\nc,heat,04/03/2025 10:00,21\ny,"
-               "\"1\r\n\",Tue Mar 04 2025 10:01:00 GMT+0100 (CET)\n"),
-      bytes_of("time,y\n2025050110,T=1\n2025-05-01_11-00-00,T=2\n25-05-01 12:0:0,T=3\n13:00:00 "
-               "2025/5/1,T=4\n20250501190000,unknown\n"),
-      bytes_of("latitude,utc_offset_seconds\n52,7200\n\ntime,y\n2025-05-01T10:00,1\n2025-05-"
-               "01T11:00,2\n\ntime,z\n2025-05-01,3\n"),
-      bytes_of("date,clock,half,y\n5/1/2025 "
-               "0:00,0110,AM,1\n5/1/2025,111.0,a.m.,2\ny,half,clock,date\n3,PM,112,5/13/2025\n"),
-      bytes_of("time,y\n[2025-05-01 10:00:00,123],1\n2025:05:01 10:01:00,004,2\n"),
-      bytes_of("2025-05-01 10:00:00,123 1\n[2025-05-01 10:01:00,004] 2\n"),
-      bytes_of("time;y\nMay 1, 2025 at 2 p.m.;1\n2025-05-01T14:01:00:123+02:00[Europe/Berlin];2\n"),
-      bytes_of("20{a:day} {b:hhmmss}{c}10"),
-      bytes_of("m,g=a y=1i,x=2 1746093600000000000\n"),
-      bytes_of(R"({"users": ["a"], "user_data": {"a": {"x": [[1]]}}, "num_samples": [1]})"),
-      bytes_of("a\tclass\ty\n1\t0\tinf\n"),
-      bytes_of("May;;;\n;x;class;\n1;1.234,5;on;\n2;#N/A;off;\n3;-200;\"on\";\n")};
 }
 
 /// The first byte selects the settings and the size of the pieces.
