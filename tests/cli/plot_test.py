@@ -236,6 +236,7 @@ class Regressions(Plots):
         self.assertLess(self.plot("m.safetensors", "many.csv").bytes, 250_000)
 
     def test_huge_predictions_are_drawn_at_the_edge(self) -> None:
+        self.write("job.toml", (self.folder / "job.toml").read_text() + 'data.outliers = "keep"\n')
         self.train()
         self.write_table("huge.csv", ["x", "y", "z"], [*self.rows, (3e38, 100, 0)])
         picture = self.plot("m.safetensors", "huge.csv")
