@@ -1,8 +1,11 @@
-"""Generates the files of v5/data."""
+"""Generates the files of v6/data."""
 from __future__ import annotations
 
+import itertools
 import math
 import random
+import struct
+import wave
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Iterable
@@ -35,34 +38,38 @@ def reading(hour: float) -> tuple[float, int, int, str]:
 
 
 def write_logs(data: Path) -> None:
-    """Hourly rows, rows every 10 to 70 minutes, and the latter as an export of Home Assistant. None has an outage."""
+    """Hourly rows, the same with the time in parts, and rows every 10 to 70 minutes as an export of Home Assistant."""
     draw, uneven = random.Random(1), [0.0]
     while uneven[-1] < END_H:
         uneven.append(uneven[-1] + draw.randint(10, 70) / 60)
     for prefix, first, end in ("", 0, TRAINED_H), ("later-", TRAINED_H, END_H):
-        hours = [hour for hour in uneven if first <= hour < end]
-        for name, times in ("even", [float(hour) for hour in range(first, end)]), ("uneven", hours):
-            write_lines(data / f"{prefix}{name}.csv", "time,heat,power,sun,state",
-                        (",".join(map(str, (time_text(hour), *reading(hour)))) for hour in times))
+        rows = [(time_text(hour), ",".join(map(str, reading(hour)))) for hour in range(first, end)]
+        write_lines(data / f"{prefix}even.csv", "time,heat,power,sun,state", map(",".join, rows))
+        write_lines(data / f"{prefix}parts.csv", "year,month,day,hour,heat,power,sun,state",
+                    (f"{time[:4]},{int(time[5:7])},{int(time[8:10])},{int(time[11:13])},{rest}" for time, rest in rows))
         write_lines(data / f"{prefix}events.csv", "entity_id,state,last_changed",
-                    (f"sensor.heat,{reading(hour)[0]},{time_text(hour)}" for hour in hours))
-    write_lines(data / "weather.csv", "time,clouds", (f"{time_text(hour)},{clouds(hour)}" for hour in range(END_H + 9)))
+                    (f"sensor.{name},{value},{time_text(hour)}" for hour in uneven if first <= hour < end
+                     for name, value in zip(("heat", "power"), reading(hour))))
+    write_lines(data / "weather.csv", "latitude,utc_offset_seconds\n50,0\n\ntime,clouds",
+                (f"{time_text(hour)[:-1]},{clouds(hour)}" for hour in range(END_H + 9)))
 
 
-def write_clips(data: Path) -> None:
-    draw = random.Random(2)
-    for label, pitch in ("smooth", 0.4), ("worn", 1.8):
-        for number in range(6):
-            write_lines(data / f"clips/{label}_{number:02}.csv", "x",
-                        (f"{50 * math.sin(pitch * row) + draw.gauss(0, 9):.0f}" for row in range(22 + number)))
-
-
-def write_sparse_table(data: Path) -> None:
-    """Each state hears its own beacon, and rarely another."""
+def write_traffic(data: Path) -> None:
+    """Counts of bytes with a long tail."""
     draw = random.Random(3)
-    write_lines(data / "sparse.csv", "a,b,c,state", (
-        ",".join([str(draw.randint(-90, -40)) if beacon == row % 3 or draw.random() < 0.05 else ""
-                  for beacon in range(3)] + [STATES[row % 3]]) for row in range(150)))
+    write_lines(data / "traffic.csv", "bytes,delay,state", (
+        f"{draw.lognormvariate(4 + 4 * (row % 3), 1):.0f},{draw.gauss(20, 3):.1f},{STATES[row % 3]}"
+        for row in range(300)))
+
+
+def write_sounds(data: Path) -> None:
+    """Their names have their classes."""
+    (data / "sounds").mkdir()
+    for (label, pitch), number in itertools.product((("low", 0.3), ("high", 1.7)), range(4)):
+        with wave.open(str(data / f"sounds/{label}_{number:02}.wav"), "wb") as sound:
+            sound.setparams((1, 2, 8000, 0, "NONE", ""))
+            sound.writeframes(b"".join(struct.pack("<h", round(9000 * math.sin((pitch + number / 50) * at)))
+                                       for at in range(2400)))
 
 
 def write_boards(data: Path) -> None:
@@ -76,5 +83,5 @@ def write_boards(data: Path) -> None:
 
 
 def write_data(data: Path) -> None:
-    for write in write_logs, write_clips, write_sparse_table, write_boards:
+    for write in write_logs, write_traffic, write_sounds, write_boards:
         write(data)

@@ -1,4 +1,4 @@
-"""The models of tests/golden/v4 and v5 with today's programs. Arguments: agent, coordinator, signet."""
+"""The models of tests/golden/v4 to v6 with today's programs. Arguments: agent, coordinator, signet."""
 from __future__ import annotations
 
 import itertools
@@ -12,6 +12,7 @@ from typing import Any
 
 import v4_models
 import v5_models
+import v6_models
 from golden_case import GoldenTest
 from scene import Programs, Scene, metadata_of
 
@@ -60,11 +61,16 @@ class Version4(GoldenTest):
 
 class Version5(Version4):
     golden = Version4.golden.with_name("v5")
-    models = v5_models
+    models: ModuleType = v5_models
 
     def compare(self, now: Any, before: Any) -> None:
         for data in before:
             super().compare(now[data], before[data])
+
+
+class Version6(Version5):
+    golden = Version4.golden.with_name("v6")
+    models = v6_models
 
 
 if __name__ == "__main__":

@@ -17,41 +17,41 @@ TABLES = Path(__file__).resolve().parent / "v2" / "tables"
 PARAMETERS = 1100
 
 
-def scattered(*numbers: int) -> list[float]:
-    """Values from -1 to 1 for all parameters, which are exact floats and equal on all machines."""
+def scattered(count: int, *numbers: int) -> list[float]:
+    """Values from -1 to 1 for `count` parameters, which are exact floats and equal on all machines."""
     state, values = 0, []
-    for number in (*numbers, *range(PARAMETERS)):
+    for number in (*numbers, *range(count)):
         state = (6364136223846793005 * (state + number) + 1442695040888963407) % 2 ** 64
         values.append((state >> 52) / 2048 - 1)
     return values[len(numbers):]
 
 
-def message(kind: int, number: int, samples: int, values: list[float]) -> bytes:
+def message(kind: int, number: int, samples: int, count: int, values: list[float]) -> bytes:
     """A message of a trainer. Its loss is 1."""
-    return HEADER.pack(b"SGNT", 1, kind, number, 0, PARAMETERS, samples, 1, 0, 4 * len(values)) + struct.pack(
+    return HEADER.pack(b"SGNT", 1, kind, number, 0, count, samples, 1, 0, 4 * len(values)) + struct.pack(
         f"<{len(values)}f", *values)
 
 
-def train(agent: socket.socket, board: int, until: int | None) -> None:
+def train(agent: socket.socket, board: int, until: int | None, count: int) -> None:
     """Minimises the distance to a point of this board, until the agent ends or asks for round `until`."""
-    point = scattered(board)
+    point = scattered(count, board)
     with agent.makefile("rb") as stream, contextlib.suppress(BrokenPipeError):
-        agent.sendall(message(HELLO, 0, 100 * (board + 1), []))
+        agent.sendall(message(HELLO, 0, 100 * (board + 1), count, []))
         read_message(stream)
         while (request := read_message(stream)) and (type_of(request), round_of(request)) != (TRAIN, until):
-            parameters, number = struct.unpack_from(f"<{PARAMETERS}f", request, HEADER.size), round_of(request)
+            parameters, number = struct.unpack_from(f"<{count}f", request, HEADER.size), round_of(request)
             for part in range(2):
-                noise = scattered(board, number, part)
+                noise = scattered(count, board, number, part)
                 gradient = [x - goal + error / 4 for x, goal, error in zip(parameters, point, noise)]
-                agent.sendall(message(PART, number, 32, gradient))
-            agent.sendall(message(LAST, number, 0, []))
+                agent.sendall(message(PART, number, 32, count, gradient))
+            agent.sendall(message(LAST, number, 0, count, []))
 
 
-def train_all(scene: Scene, until: int | None = None) -> list[socket.socket]:
+def train_all(scene: Scene, until: int | None = None, count: int = PARAMETERS) -> list[socket.socket]:
     """Trains on all boards. Returns the trainers' connections, which are still open."""
     links = [scene.connect_trainer(board) for board in BOARDS]
     with ThreadPoolExecutor(len(BOARDS)) as pool:
-        list(pool.map(train, links, range(len(BOARDS)), [until] * len(BOARDS)))
+        list(pool.map(train, links, range(len(BOARDS)), [until] * len(BOARDS), [count] * len(BOARDS)))
     return links
 
 

@@ -8,7 +8,7 @@ from scene import Scene
 
 
 class Kind(NamedTuple):
-    """Paths are relative to v5/data."""
+    """Paths are relative to the version's folder data/."""
 
     data: str  #: for training
     init: str  #: the options of `signet init`
@@ -34,9 +34,9 @@ KINDS = {
 }
 
 
-def use_model(scene: Scene, file: Path) -> dict[str, Any]:
+def use_model(scene: Scene, file: Path, kinds: dict[str, Kind] = KINDS) -> dict[str, Any]:
     """For each of the new data: the evaluation, and twelve predictions from the first to the last."""
-    kind, answers = KINDS[file.parent.name], {}
+    kind, answers = kinds[file.parent.name], {}
     for data in kind.new_data:
         rows = scene.ask("predict", str(file), data, *(kind.options.split() if file.stem == "board" else ()))
         answers[data] = {"count": len(rows), "predictions": [rows[(len(rows) - 1) * part // 11] for part in range(12)],

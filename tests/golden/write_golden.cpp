@@ -1,27 +1,18 @@
 // write_golden FOLDER: writes the messages of a release. See README.md here.
 #include <cstdio>
-#include <map>
 #include <string>
-#include <vector>
 
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v5.hpp"
+#include "tests/golden/v6.hpp"
 
 namespace signet::test {
 
 namespace {
 
 Status write_all(const std::string& folder) {
-  std::map<std::string, std::vector<Bytes>> files;
-  for (const auto& [name, message] : v5::messages()) files[name] = encode(message);
-  for (const auto& [name, message] : v5::model_messages())
-    files[name] = {encode_model_message(message)};
-  for (const auto& [name, frames] : files)
-    if (auto done = write_file_atomically(folder + "/" + name + ".frames", packed(frames)); !done)
-      return done;
-  return {};
+  return write_file_atomically(folder + "/hello.frames", packed(encode(v6::hello())));
 }
 
 }  // namespace

@@ -6,16 +6,17 @@ import re
 import shutil
 import subprocess
 import sys
-import time
 from pathlib import Path
 
 from model_data import write_data
-from scene import BOARDS, Programs, Scene, wait_for
-from v3_runs import saved_runs
+from scene import BOARDS, Programs, Scene
+from v3_runs import saved_runs, train_all
 from v4_fleet import serve_with_keys, stop
 from v4_models import FILES
-from v5_models import KINDS, Kind, use_model
-from v5_runs import finish_short_run, retrain, serve_boards
+from v5_models import Kind
+from v5_runs import retrain, serve_boards
+from v6_models import KINDS, use_model
+from v6_runs import KILLED_IN_ROUND, PARAMETERS, finish_killed_run, write_start
 
 PLACE = Path("/tmp/signet-golden")  # State files contain the paths of their models.
 
@@ -35,9 +36,7 @@ def small_job(scene: Scene, name: str, kind: Kind, agents: int = 1) -> str:
     """The job of `signet init`, with narrow layers and few rounds."""
     job = scene.signet("init", kind.data, *kind.init.split(), "--name", name, "--agents", str(agents))
     job = re.sub(r"\bunits = (\d+)", lambda size: f"units = {min(int(size[1]), 6)}", job)
-    if "whiten" in kind.keys:
-        job = re.sub(r'\{ type = "ramps"[^}]*\},\s*', "", job)
-    return re.sub(r"stop.rounds = \d+", "stop.rounds = 200", job).replace("[data]\n", "[data]\n" + kind.keys)
+    return re.sub(r"stop.rounds = \d+", "stop.rounds = 200", job)
 
 
 def write_model(programs: Programs, folder: Path, name: str) -> None:
@@ -55,21 +54,21 @@ def write_model(programs: Programs, folder: Path, name: str) -> None:
         write_json(model / "answers.json", {file: use_model(scene, model / file) for file in FILES})
 
 
-def write_short_run(programs: Programs, folder: Path) -> None:
-    """Stops the run of short/job.toml after its change to votes with a carry."""
-    short = folder / "short"
-    with new_scene(programs, folder / "data") as scene:
-        shutil.copy(short / "job.toml", scene.folder)
-        coordinator = scene.start_coordinator()
-        scene.start_agents(scene.folder)
-        wait_for(lambda: "with a carry" in scene.log("coordinator"), "the carry")
-        time.sleep(0.04)
-        stop(coordinator)
-        saved = scene.saved_run()
-        assert 30 <= saved["status"][0]["round"] <= 60, "the run has stopped too early or too late; try again"
-        shutil.copy(scene.folder / "run.signet", short)
-    with new_scene(programs, folder / "data", short) as scene:
-        write_json(short / "answers.json", {"stopped": saved, "finished": finish_short_run(scene)})
+def write_killed_run(programs: Programs, votes: Path) -> None:
+    with new_scene(programs, votes) as scene:
+        write_start(scene)
+        scene.start_coordinator()
+        scene.start_agents()
+        links = train_all(scene, KILLED_IN_ROUND, PARAMETERS)
+        scene.kill()
+        for link in links:
+            link.close()
+        for file in filter(Path.is_file, scene.folder.glob("run.signet*")):
+            shutil.copy(file, votes)
+    with new_scene(programs, votes) as scene:
+        killed = scene.saved_run()
+    with new_scene(programs, votes) as scene:
+        write_json(votes / "answers.json", {"killed": killed, "sha256": finish_killed_run(scene)})
 
 
 def enrol(scene: Scene, board: str) -> None:
@@ -82,11 +81,12 @@ def enrol(scene: Scene, board: str) -> None:
 
 def make_history(scene: Scene) -> None:
     """The runs that README.md lists."""
-    for name, options in ("states", "--label state"), ("level", "--target a --ignore state"):
-        job = small_job(scene, name, Kind("garage.csv", options), len(BOARDS))
-        (scene.folder / f"{name}.toml").write_text("round.wait_s = 5\n" + job)
+    for name in "states", "young":
+        job = small_job(scene, name, Kind("garage.csv", "--label state"), len(BOARDS))
+        useless = 'rate = { controller = "fixed", value = 1e-9 }\n' if name == "young" else ""
+        (scene.folder / f"{name}.toml").write_text("round.wait_s = 5\n" + useless + job)
     *others, garage = serve_boards(scene, *BOARDS)
-    assert [retrain(scene, job) for job in ("level.toml", "level.toml", "states.toml")] == [0, 0, 0]
+    assert [retrain(scene, job) for job in ("states.toml", "young.toml")] == [0, 12]
     stop(garage)
     assert retrain(scene, "states.toml") == 12
     stop(*others)
@@ -117,7 +117,7 @@ def main() -> None:
     write_data(folder / "data")
     for name in KINDS:
         write_model(programs, folder, name)
-    write_short_run(programs, folder)
+    write_killed_run(programs, folder / "votes")
     write_fleet(programs, folder)
 
 
