@@ -75,7 +75,15 @@ std::optional<ModelRequest> OfferClient::next_request(Instant now) {
   if (active_->request_at != Instant::min())
     active_->wait = std::min(2 * active_->wait, kChunkWaitLongest);
   active_->request_at = now + active_->wait;
-  return ModelRequest{active_->offer.id, active_->file->size()};
+  piece_.requested(now);
+  return ModelRequest{active_->offer.id, active_->file->size(), piece_.bytes()};
+}
+
+void OfferClient::ask_again() {
+  if (!active_ || active_->stage != Stage::Fetching) return;
+  piece_.interrupted();
+  active_->request_at = Instant::min();
+  active_->wait = offer_client_detail::kChunkWaitFirst;
 }
 
 void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
@@ -84,6 +92,7 @@ void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
     return;
   if (chunk.data.empty() || chunk.offset + chunk.data.size() > active_->end)
     return fail(now, "the model file on the coordinator is cut off or has changed");
+  piece_.arrived(now);
   if (chunk.offset == 0) active_->job_text = chunk.job_text;
   active_->file->insert(active_->file->end(), chunk.data.begin(), chunk.data.end());
   active_->request_at = Instant::min();
@@ -113,15 +122,18 @@ void OfferClient::decide(BoardModel decision) {
   active_.reset();
 }
 
-void OfferClient::set_score(const std::string& job, RunId run, const ModelScore& score) {
-  if (const auto found = decisions_.find(job);
-      found != decisions_.end() && found->second.run == run)
-    found->second.score = score;
+void OfferClient::set_score(const std::string& job, RunId run, const ModelScore& score,
+                            std::optional<bool> loses_to_trivial) {
+  const auto found = decisions_.find(job);
+  if (found == decisions_.end() || found->second.run != run) return;
+  found->second.score = score;
+  found->second.loses_to_trivial = loses_to_trivial;
 }
 
 void OfferClient::fail(Instant now, std::string reason) {
   using namespace offer_client_detail;
   SIGNET_CHECK(active_, "an offer was being fetched");
+  piece_.interrupted();
   Failure& failure = failures_[active_->offer.id];
   failure.reason = std::move(reason);
   failure.retry_at = now + failure.wait;

@@ -9,6 +9,7 @@
 
 #include "core/base/time.hpp"
 #include "core/wire/model_messages.hpp"
+#include "core/wire/piece_size.hpp"
 
 namespace signet {
 
@@ -32,6 +33,8 @@ class OfferClient {
   /// Replaces the offers. A download ends if its offer is not among them.
   void set_offers(std::vector<ModelOffer> offers);
   void add_chunk(Instant now, const ModelChunk& chunk);
+  /// The last request was lost with its connection.
+  void ask_again();
   /// The request to send now, if one is due.
   std::optional<ModelRequest> next_request(Instant now);
   /// The time of the next request; kNever if there is none to make.
@@ -49,7 +52,8 @@ class OfferClient {
   void forget(const std::string& job) { decisions_.erase(job); }
 
   /// Replaces the result of the job's model in use, if that is still the one of `run`.
-  void set_score(const std::string& job, RunId run, const ModelScore& score);
+  void set_score(const std::string& job, RunId run, const ModelScore& score,
+                 std::optional<bool> loses_to_trivial);
 
   const Decisions& decisions() const { return decisions_; }
   /// The failed offers that will be tried again, with the outcome Failed.
@@ -85,6 +89,7 @@ class OfferClient {
   std::vector<ModelOffer> offers_;
   std::map<std::uint64_t, Failure> failures_;  // by the id of the offer
   std::optional<Download> active_;
+  PieceSize piece_;
 };
 
 }  // namespace signet

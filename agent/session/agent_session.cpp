@@ -36,7 +36,7 @@ void AgentSession::step(Instant now, const AgentEvent& event, AgentActions& acti
 Instant AgentSession::deadline() const {
   if (ended()) return kNever;
   if (!joining_.joined()) return joining_.next_hello();
-  Instant next = std::min({next_heartbeat_, last_heard_ + job_->round.silence, rest_until_});
+  Instant next = std::min({next_heartbeat_, silent_at(), rest_until_});
   if (catch_up_.active) next = std::min(next, catch_up_.repeat_at);
   if (begun_ && !training_) next = std::min(next, broadcast_.due());
   return next;
@@ -46,7 +46,10 @@ Instant AgentSession::deadline() const {
 
 void AgentSession::on(Instant now, const Arrived& event) {
   // Broadcasts have a separate connection, and do not show that our votes arrive.
-  if (!event.broadcast) last_heard_ = now;
+  if (!event.broadcast) {
+    last_heard_ = now;
+    joining_.heard();
+  }
   by_broadcast_ = event.broadcast;
   std::visit([this, now](const auto& message) { on_message(now, message); }, event.message);
 }
@@ -132,7 +135,7 @@ void AgentSession::on(Instant now, const TimePassed& /*event*/) {
     if (now >= joining_.next_hello() && !joining_.send_idle_heartbeat(now)) send_hello(now);
     return;
   }
-  const bool silent = now - last_heard_ >= job_->round.silence;
+  const bool silent = now >= silent_at();
   if (exchange_.expire(now, silent) || holdout_.expire(now)) end_if_final(now);
   if (ended()) return;
   if (silent) return rejoin_after_silence(now);
@@ -203,6 +206,7 @@ void AgentSession::advance(Instant now) {
     return;
   }
   catch_up_ = {};
+  slow_silences_ = 0;
   broadcast_.settle();
   pass_on_normalisation();  // also if the board pauses, because its model file needs it
   if (end_.run_is_over()) return end_when_final(now);
@@ -312,7 +316,6 @@ void AgentSession::on_message(Instant now, const Heartbeat& heartbeat) {
 // --- catching up ----------------------------------------------------------------------------
 
 void AgentSession::request_catch_up(Instant now, bool anew) {
-  const bool within = catch_up_.assembly && catch_up_.assembly->next_chunk() > 0;
   catch_up_.repeat_wait =
       catch_up_.active && anew && catch_up_.requested_from == replica_->next_round()
           ? next_wait(catch_up_.repeat_wait, kAskLongest)
@@ -326,12 +329,10 @@ void AgentSession::request_catch_up(Instant now, bool anew) {
   catch_up_.active = true;
   catch_up_.requested_from = replica_->next_round();
   CatchUpRequest request{run_, !replica_bad_, replica_->next_round(), replica_->digest(), {}, 0};
-  if (within) {
-    request.snapshot_round = catch_up_.assembly->round();
-    request.chunk = catch_up_.assembly->next_chunk();
-  } else {
-    request.end_round = end_of_request();
-  }
+  if (catch_up_.assembly) catch_up_.assembly->continue_with(request);
+  if (!request.continues_snapshot()) request.end_round = end_of_request();
+  request.bytes_max = piece_.bytes();
+  if (request.continues_snapshot() || replica_bad_) piece_.requested(now);
   catch_up_.requested_end = request.end_round;
   out_.send(request);
   catch_up_.progress_at = now;
@@ -422,6 +423,7 @@ void AgentSession::on_message(Instant now, const SnapshotChunk& chunk) {
     return out_.note(NoteLevel::Warning, added.error().message);
   }
   if (!*added) return;
+  piece_.arrived(now);
   if (catch_up_.assembly->complete()) return advance(now);
   request_catch_up(now, false);
 }

@@ -18,6 +18,7 @@
 #include "agent/session/session_end.hpp"
 #include "agent/session/tensor_exchange.hpp"
 #include "core/base/time.hpp"
+#include "core/wire/piece_size.hpp"
 
 namespace signet {
 
@@ -103,6 +104,7 @@ class AgentSession {
   template <typename T>  // messages that only an agent sends
   void on_message(Instant now, const T& message);
 
+  Instant silent_at() const;
   void leave_phase();
   void hello_again(Instant now);
   void rejoin_after_silence(Instant now);
@@ -233,6 +235,8 @@ class AgentSession {
     Instant progress_at{};  // time of the request, or of the last part of its answer
   };
   CatchUp catch_up_;
+  PieceSize piece_;             // of a snapshot
+  unsigned slow_silences_ = 0;  // since the download has begun; see silent_at()
 
   std::uint64_t votes_ = 0, resyncs_ = 0;
 };

@@ -5,6 +5,7 @@
 #include "agent/session/agent_session.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/error.hpp"
 #include "core/data/names.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/network.hpp"
@@ -27,6 +28,14 @@ void AgentSession::send_hello(Instant now) {
       return give_up(now, Ending::BadData, filled.error());
     }
   }
+  // The coordinator would close the connection, and go on waiting for this board.
+  if (const std::size_t bytes = encode(hello).front().size(); bytes + kTextMax > kHeaderMax)
+    return give_up(
+        now, Ending::BadData,
+        make_error(ErrorKind::Mismatch,
+                   "the names, words and statistics of the data's columns take " +
+                       std::to_string(bytes) + " bytes, which is more than a message holds",
+                   "list fewer columns in data.features", Cause::TooManyColumns));
   joining_.send_hello(now, std::move(hello));
 }
 
@@ -39,14 +48,27 @@ void AgentSession::rejoin_after_silence(Instant now) {
                   " bytes to the coordinator timed out " + std::to_string(unconfirmed_.silences) +
                   " times in a row; if the link is slow, raise round.silence_s in the job");
   }
+  if (catch_up_.active || download_.active()) ++slow_silences_;
   rejoin(now, "the coordinator is silent");
 }
 
-/// Returns to the state before the welcome. Data and replica are kept.
+/// An answer that is on its way holds up the heartbeats, and older coordinators send whole chunks.
+/// Each silence during a download therefore doubles the limit.
+Instant AgentSession::silent_at() const {
+  constexpr unsigned kDoublingsMax = 4;
+  const bool fetches = catch_up_.active || download_.active();
+  return last_heard_ +
+         job_->round.silence * (1U << (fetches ? std::min(slow_silences_, kDoublingsMax) : 0));
+}
+
+/// Returns to the state before the welcome. Data, replica and downloads are kept.
 void AgentSession::leave_phase() {
   joining_.leave();
   begun_ = false;
-  catch_up_ = {};  // the coordinator may have lost these rounds
+  // The coordinator may have lost these rounds. It continues only a snapshot that it still has.
+  auto assembly = std::exchange(catch_up_, {}).assembly;
+  if (assembly && !assembly->complete()) catch_up_.assembly = std::move(assembly);
+  piece_.interrupted();
   broadcast_.restart();
   exchange_.cancel();
 }
@@ -87,7 +109,7 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
   const bool anew = renamed || !job_ || welcome.job != job_text_ ||
                     job_->evaluate.holdout != holdout || job_->training.adapt != welcome.adapt;
   if (download_.active() && anew) {
-    download_.cancel();
+    download_.suspend();
     loading_ = Loading::Nothing;
   }
   if (loading_ == Loading::UnderWay && anew) return;  // repeated after loading
@@ -134,7 +156,10 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     forget_replica();
     load_data();
   }
-  if (joining_.accept(welcome)) next_heartbeat_ = now + out_.jittered(job_->round.heartbeat);
+  if (joining_.accept(welcome)) {
+    next_heartbeat_ = now + out_.jittered(job_->round.heartbeat);
+    download_.ask_again(now);
+  }
   // During a gradient of the last run, the data are loaded at a later welcome.
   if (loading_ != Loading::Done || loaded_for_ != welcome.run) return;
   if (!joining_.announced()) return send_hello(now);

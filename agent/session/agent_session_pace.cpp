@@ -4,6 +4,7 @@
 
 #include "agent/session/agent_session.hpp"
 #include "core/wire/codec.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 
@@ -27,7 +28,7 @@ bool AgentSession::rests(Instant now) const {
 
 /// Also sent to the coordinator, which adds "abstained".
 std::string AgentSession::why_at_rest() const {
-  return (allowance_.pace == Pace::Paused ? "" : "slowed: ") + allowance_.why;
+  return std::string(allowance_.pace == Pace::Paused ? "" : kSlowedPrefix) + allowance_.why;
 }
 
 void AgentSession::rest_after_gradient(Instant now) {

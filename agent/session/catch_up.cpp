@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/digest.hpp"
-#include "core/wire/codec.hpp"
 
 namespace signet {
 
@@ -45,34 +44,38 @@ bool PendingUpdates::leads_to(RoundId round, RoundId from) const {
 
 Result<bool> SnapshotAssembly::add(const SnapshotChunk& chunk) {
   const std::size_t bytes = dimension_ * sizeof(float);
-  const std::size_t chunks = std::max<std::size_t>(1, (bytes + kChunkBytes - 1) / kChunkBytes);
-  const std::size_t from = std::size_t{chunk.chunk} * kChunkBytes;
-  if (chunk.chunks != chunks || from > bytes ||
-      chunk.data.size() != std::min(kChunkBytes, bytes - from))
+  const std::uint64_t from = std::uint64_t{chunk.chunk} * kChunkBytes + chunk.skip;
+  if (chunk.chunks != chunks_of(bytes) || from + chunk.data.size() > bytes)
     return Error{ErrorKind::Mismatch,
                  "the coordinator sent a model of the wrong size (a snapshot of " +
                      std::to_string(chunk.chunks) + " chunks); this board expects " +
-                     std::to_string(dimension_) + " parameters in " + std::to_string(chunks) +
-                     " chunks"};
-  if (chunk.chunk == 0) {
+                     std::to_string(dimension_) + " parameters in " +
+                     std::to_string(chunks_of(bytes)) + " chunks"};
+  if (chunk.next_round != round_ || chunk.digest != digest_) {
+    if (from > 0) return false;
     round_ = chunk.next_round;
     digest_ = chunk.digest;
-    chunks_ = chunk.chunks;
-    next_ = 0;
-    parameters_.resize(dimension_);
+    received_ = 0;
   }
-  if (chunks_ == 0 || chunk.chunk != next_ || chunk.next_round != round_ || chunk.digest != digest_)
-    return false;
+  if (from > received_ || from + chunk.data.size() <= received_) return false;
+  parameters_.resize(dimension_);
   std::ranges::copy(chunk.data, std::as_writable_bytes(std::span(parameters_)).begin() +
                                     static_cast<std::ptrdiff_t>(from));
-  ++next_;
+  received_ = static_cast<std::size_t>(from) + chunk.data.size();
   return true;
+}
+
+void SnapshotAssembly::continue_with(CatchUpRequest& request) const {
+  request.snapshot_round = round_;
+  request.snapshot_digest = digest_;
+  request.chunk = next_chunk();
+  request.skip = static_cast<std::uint32_t>(received_ % kChunkBytes);
 }
 
 Result<Replica> SnapshotAssembly::finish() {
   SIGNET_CHECK(complete(), "a snapshot is finished when all chunks are here");
   Replica replica(std::exchange(parameters_, {}), round_, frozen_);
-  chunks_ = next_ = 0;
+  received_ = 0;
   if (replica.digest() != digest_)
     return Error{ErrorKind::Corrupt, "the snapshot of round " + std::to_string(round_.value) +
                                          " is damaged: it has digest " + to_hex(replica.digest()) +

@@ -9,7 +9,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/result.hpp"
 #include "core/optim/replica.hpp"
-#include "core/wire/messages.hpp"
+#include "core/wire/codec.hpp"
 
 namespace signet {
 
@@ -45,18 +45,20 @@ class PendingUpdates {
   std::map<RoundId, Pending> updates_;
 };
 
-/// Assembles a snapshot from chunks, which are requested one by one.
+/// Assembles a snapshot from chunks or their pieces, which are requested one by one.
 class SnapshotAssembly {
  public:
   explicit SnapshotAssembly(std::size_t dimension, FrozenPart frozen = {})
       : dimension_(dimension), frozen_(std::move(frozen)) {}
 
-  /// Adds a chunk. Returns true if it was the expected one. Chunk 0 starts again. Fails with
-  /// Mismatch if the snapshot does not suit the model.
+  /// Returns true if the chunk has the next bytes, or the first ones of another snapshot. Fails
+  /// with Mismatch if the snapshot does not suit the model.
   Result<bool> add(const SnapshotChunk& chunk);
-  bool complete() const { return chunks_ > 0 && next_ == chunks_; }
+  bool complete() const { return received_ == dimension_ * sizeof(float); }
   RoundId round() const { return round_; }
-  std::uint32_t next_chunk() const { return next_; }
+  std::uint32_t next_chunk() const { return static_cast<std::uint32_t>(received_ / kChunkBytes); }
+  /// Makes `request` ask for the next bytes.
+  void continue_with(CatchUpRequest& request) const;
   /// Returns the complete replica and resets the object. Fails with Corrupt if the digest is wrong.
   Result<Replica> finish();
 
@@ -66,7 +68,7 @@ class SnapshotAssembly {
   std::vector<float> parameters_;
   RoundId round_;
   std::uint64_t digest_ = 0;
-  std::uint32_t chunks_ = 0, next_ = 0;
+  std::size_t received_ = 0;  // bytes
 };
 
 }  // namespace signet

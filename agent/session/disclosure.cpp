@@ -91,6 +91,7 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::TrainerKilled, "the trainer ended with signal #"},
     {Cause::TrainerExitedTooOften, "the trainer failed # times in a row, with exit code #"},
     {Cause::TrainerKilledTooOften, "the trainer failed # times in a row, with signal #"},
+    {Cause::TooManyColumns, "the data have more columns or words than a message holds"},
     {Cause::OtherColumns, ""},
     {Cause::WrongHeaderLength, ""},
     {Cause::Diverged, ""},
@@ -157,6 +158,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
   sent.samples = exact.samples;
   sent.columns = exact.columns;
   sent.lines_left_out = exact.lines_left_out;
+  sent.slow_rows = exact.slow_rows;
   sent.row_interval_ms = exact.row_interval_ms;
   if (job.evaluate.holdout && exact.held_out)
     sent.held_out = *exact.held_out < kGroupMin ? 0 : *exact.held_out;

@@ -17,20 +17,23 @@ constexpr Duration kChunkWaitLongest = std::chrono::seconds(30);
 }  // namespace
 
 void FileDownload::begin(Instant now, std::string digest) {
-  cancel();
+  if (digest != digest_) file_ = Bytes();
   digest_ = std::move(digest);
+  active_ = true;
+  ask_again(now);
+}
+
+void FileDownload::ask_again(Instant now) {
+  if (!active()) return;
+  piece_.interrupted();
   wait_ = kChunkWaitFirst;
   request(now);
 }
 
-void FileDownload::cancel() {
-  digest_.clear();
-  file_ = Bytes();
-  next_chunk_ = chunks_ = 0;
-}
-
 void FileDownload::request(Instant now) {
-  out_.send(FileRequest{digest_, next_chunk_});
+  out_.send(FileRequest{digest_, static_cast<std::uint32_t>(file_.size() / kChunkBytes),
+                        static_cast<std::uint32_t>(file_.size() % kChunkBytes), piece_.bytes()});
+  piece_.requested(now);
   repeat_at_ = now + wait_;
 }
 
@@ -43,20 +46,25 @@ void FileDownload::repeat_if_due(Instant now) {
 
 Result<std::shared_ptr<const Bytes>> FileDownload::add(Instant now, const FileChunk& chunk) {
   using File = std::shared_ptr<const Bytes>;
-  if (!active() || chunk.digest != digest_ || chunk.chunk != next_chunk_) return File();
-  if (next_chunk_ == 0) chunks_ = chunk.chunks;
+  const std::uint64_t from = std::uint64_t{chunk.chunk} * kChunkBytes + chunk.skip;
+  if (!active() || chunk.digest != digest_ || from > file_.size() ||
+      from + chunk.data.size() <= file_.size())
+    return File();
+  if (file_.empty()) chunks_ = chunk.chunks;
   if (chunks_ > kBackboneBytesMax / kChunkBytes)
     return Error{ErrorKind::Corrupt,
                  "the coordinator's backbone is larger than this agent accepts"};
+  piece_.arrived(now);
   file_.reserve(chunks_ * kChunkBytes);
+  file_.resize(static_cast<std::size_t>(from));
   file_.insert(file_.end(), chunk.data.begin(), chunk.data.end());
-  if (++next_chunk_ < chunks_) {
+  if (file_.size() < chunks_ * kChunkBytes && (chunk.chunk + 1 < chunks_ || chunk.rest > 0)) {
     request(now);
     return File();
   }
   const bool intact = digest_of_backbone(file_) == digest_;
-  File file = std::make_shared<const Bytes>(std::move(file_));
-  cancel();
+  File file = std::make_shared<const Bytes>(std::exchange(file_, {}));
+  active_ = false;
   if (!intact)
     return Error{ErrorKind::Corrupt,
                  "the backbone downloaded from the coordinator has the wrong checksum"};
@@ -64,10 +72,10 @@ Result<std::shared_ptr<const Bytes>> FileDownload::add(Instant now, const FileCh
 }
 
 std::string FileDownload::progress() const {
-  const auto megabytes = [](std::uint32_t chunks) {
-    return short_number(static_cast<double>(chunks * kChunkBytes) / 1e6);
+  const auto megabytes = [](std::size_t bytes) {
+    return short_number(static_cast<double>(bytes) / 1e6);
   };
-  return megabytes(next_chunk_) + " of " + megabytes(chunks_) + " MB";
+  return megabytes(file_.size()) + " of " + megabytes(chunks_ * kChunkBytes) + " MB";
 }
 
 }  // namespace signet

@@ -5,18 +5,22 @@
 #include <string>
 
 #include "agent/session/session_outbox.hpp"
+#include "core/wire/piece_size.hpp"
 
 namespace signet {
 
-/// Fetches the backbone of a job from the coordinator, one chunk a request, so that other messages
-/// wait for one chunk at most.
+/// Fetches the backbone of a job from the coordinator, one piece a request, so that other messages
+/// wait for one piece at most.
 class FileDownload {
  public:
   explicit FileDownload(SessionOutbox& out) : out_(out) {}
 
-  bool active() const { return !digest_.empty(); }
+  bool active() const { return active_; }
+  /// Continues a suspended download of the same file.
   void begin(Instant now, std::string digest);
-  void cancel();
+  void suspend() { active_ = false; }
+  /// The last request was lost with its connection.
+  void ask_again(Instant now);
   /// Repeats a request that has no answer, after a growing wait. The received chunks are kept.
   void repeat_if_due(Instant now);
   /// Returns the complete file, or null while chunks are missing. Fails with Corrupt if the file is
@@ -31,7 +35,9 @@ class FileDownload {
   SessionOutbox& out_;
   std::string digest_;
   Bytes file_;
-  std::uint32_t next_chunk_ = 0, chunks_ = 0;
+  bool active_ = false;
+  std::uint32_t chunks_ = 0;
+  PieceSize piece_;
   Instant repeat_at_ = kNever;
   Duration wait_{};
 };

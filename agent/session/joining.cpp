@@ -9,6 +9,8 @@ namespace signet {
 namespace {
 
 constexpr Duration kHelloLongest = std::chrono::seconds(30);
+// The wait for an answer grows, because a large welcome takes minutes on a slow link.
+constexpr Duration kAnswerLongest = std::chrono::minutes(15);
 // Just below the idle time of TCP keep-alive, so that neither side sends probes.
 constexpr Duration kIdleHeartbeat = std::chrono::seconds(28);
 // A hello follows after a quarter of an hour, because only its answer shows that the coordinator
@@ -37,6 +39,13 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.takes_models = identity_.takes_models;
   hello.job_version = kJobVersion;
   for (const DataKey& key : data_keys()) hello.job_version = std::max(hello.job_version, key.since);
+  // A relay may keep a connection open that no longer leads anywhere.
+  if (!joined_ && now >= leaves_at_) {
+    out_.add(Reconnect{});
+    leaves_at_ = kNever;
+    answer_wait_ = next_wait(answer_wait_, kAnswerLongest);
+  }
+  leaves_at_ = std::min(leaves_at_, now + answer_wait_);
   out_.send(hello);
   idle_heartbeats_ = 0;
   const bool answered = !std::exchange(hello_open_, true);

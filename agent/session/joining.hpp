@@ -41,6 +41,11 @@ class Joining {
   }
   /// Adds the identity, sends `hello`, and plans the next one.
   void send_hello(Instant now, Hello hello);
+  /// A message has arrived, so the connection works.
+  void heard() {
+    leaves_at_ = kNever;
+    answer_wait_ = kAnswerFirst;
+  }
   /// Returns true for the first welcome since leave().
   bool accept(const Welcome& welcome);
   /// The welcome that answers a mere report of new data changes nothing.
@@ -71,6 +76,7 @@ class Joining {
 
  private:
   static constexpr Duration kHelloFirst = std::chrono::milliseconds(200);
+  static constexpr Duration kAnswerFirst = std::chrono::minutes(1);
   /// Refusals of one kind since the last welcome.
   struct Refusals {
     unsigned count = 0;
@@ -93,6 +99,8 @@ class Joining {
   unsigned idle_heartbeats_ = 0;  // since the last hello
   Instant next_hello_;
   Duration hello_wait_ = kHelloFirst;
+  Instant leaves_at_ = kNever;  // a connection on which no hello is answered
+  Duration answer_wait_ = kAnswerFirst;
   Refusals name_taken_, denied_;
   std::string waiting_reason_;
 };

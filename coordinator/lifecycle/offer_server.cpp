@@ -79,9 +79,11 @@ void OfferServer::send_chunk(const Connections::Entry& to, const ModelRequest& r
   // A board that has the backbone stops where it begins.
   const std::uint64_t backbone = saved->offer.bytes - saved->offer.backbone_bytes;
   const std::uint64_t end = request.offset < backbone ? backbone : saved->offer.bytes;
-  actions_.emplace_back(SendChunk{
-      to.second.peer, saved, request.offset,
-      static_cast<std::size_t>(std::min<std::uint64_t>(kChunkBytes, end - request.offset))});
+  const std::size_t most =
+      request.bytes_max == 0 ? kChunkBytes : std::min<std::size_t>(request.bytes_max, kChunkBytes);
+  actions_.emplace_back(
+      SendChunk{to.second.peer, saved, request.offset,
+                static_cast<std::size_t>(std::min<std::uint64_t>(most, end - request.offset))});
 }
 
 void OfferServer::send_offers(const Connections::Entry& to) {

@@ -42,7 +42,7 @@ std::vector<std::vector<Bytes>> CatchUpServer::answer(const CatchUpRequest& requ
                                                       const Replica& replica,
                                                       std::uint32_t deadline_ms) {
   std::vector<std::vector<Bytes>> messages;
-  if (request.chunk == 0 && log_serves(request, replica)) {
+  if (!request.continues_snapshot() && log_serves(request, replica)) {
     const bool all = request.end_round <= request.next_round;
     for (const auto& update : log_)
       if (update->round >= request.next_round && (all || update->round < request.end_round) &&
@@ -50,19 +50,23 @@ std::vector<std::vector<Bytes>> CatchUpServer::answer(const CatchUpRequest& requ
         messages.push_back(encode(message_of(*update, run_, deadline_ms)));
     return messages;
   }
-  if (request.chunk > 0 && request.run == run_)
+  if (request.continues_snapshot() && request.run == run_) {
+    // The snapshot may have been released, or be from before a restart.
+    if (request.snapshot_round == replica.next_round() &&
+        request.snapshot_digest == replica.digest())
+      begin_snapshot(freeze(replica));
     for (const auto& snapshot : {serving_, before_})
-      if (snapshot != nullptr && request.snapshot_round == snapshot->next_round) {
-        messages.push_back(chunk_of(*snapshot, request.chunk));
-        return messages;
-      }
+      if (snapshot != nullptr && request.snapshot_round == snapshot->next_round &&
+          (request.snapshot_digest == 0 || request.snapshot_digest == snapshot->digest))
+        return {chunk_of(*snapshot, request.chunk, request.skip, request.bytes_max)};
+  }
   // A new reader. It gets the snapshot that others are reading if the log has all updates since,
   // and if it is newer than the reader's replica (unless that belongs to another history).
   const bool leads_on =
       serving_ != nullptr && replica.next_round().value - serving_->next_round.value < kLogRounds &&
       (!request.has_replica || request.run != run_ || serving_->next_round > request.next_round);
   if (!leads_on) begin_snapshot(freeze(replica));
-  messages.push_back(chunk_of(*serving_, 0));
+  messages.push_back(chunk_of(*serving_, 0, 0, request.bytes_max));
   return messages;
 }
 
@@ -83,15 +87,12 @@ SharedSnapshot CatchUpServer::freeze(const Replica& replica) {
   return frozen;
 }
 
-std::vector<Bytes> CatchUpServer::chunk_of(const SnapshotRecord& snapshot,
-                                           std::uint32_t chunk) const {
+std::vector<Bytes> CatchUpServer::chunk_of(const SnapshotRecord& snapshot, std::uint32_t chunk,
+                                           std::uint32_t skip, std::uint32_t bytes_max) const {
   const ByteView bytes = std::as_bytes(std::span(snapshot.parameters));
-  const auto chunks = static_cast<std::uint32_t>(
-      std::max<std::size_t>(1, (bytes.size() + kChunkBytes - 1) / kChunkBytes));
-  const std::uint32_t index = std::min(chunk, chunks - 1);
-  const std::size_t from = index * kChunkBytes;
+  const std::uint32_t chunks = chunks_of(bytes.size()), index = std::min(chunk, chunks - 1);
   return encode(SnapshotChunk{run_, snapshot.next_round, snapshot.digest, index, chunks,
-                              bytes.subspan(from, std::min(kChunkBytes, bytes.size() - from))});
+                              piece_of(bytes, index, skip, bytes_max), skip});
 }
 
 }  // namespace signet

@@ -43,7 +43,8 @@ class CatchUpServer {
   void begin_snapshot(SharedSnapshot newest);
   // True if the log has all updates from the requesting replica to ours.
   bool log_serves(const CatchUpRequest& request, const Replica& replica) const;
-  std::vector<Bytes> chunk_of(const SnapshotRecord& snapshot, std::uint32_t chunk) const;
+  std::vector<Bytes> chunk_of(const SnapshotRecord& snapshot, std::uint32_t chunk,
+                              std::uint32_t skip, std::uint32_t bytes_max) const;
 
   RunId run_;
   std::deque<SharedUpdate> log_;

@@ -1,7 +1,5 @@
 #include "coordinator/round/file_server.hpp"
 
-#include <algorithm>
-
 #include "core/wire/codec.hpp"
 
 namespace signet {
@@ -11,12 +9,14 @@ Message answer_file_request(const Job& job, const FileRequest& request) {
   if (media.backbone_file == nullptr || request.digest != media.backbone_digest)
     return Refuse{RefusalReason::WrongRun, "the job has no such file", {}};
   const ByteView file = *media.backbone_file;
-  const auto chunks = static_cast<std::uint32_t>((file.size() + kChunkBytes - 1) / kChunkBytes);
+  const std::uint32_t chunks = chunks_of(file.size());
   if (request.chunk >= chunks)
     return Refuse{RefusalReason::Malformed, "the file has no such chunk", {}};
-  const ByteView rest = file.subspan(request.chunk * kChunkBytes);
-  return FileChunk{request.digest, request.chunk, chunks,
-                   rest.first(std::min(rest.size(), kChunkBytes))};
+  const ByteView wanted = piece_of(file, request.chunk, request.skip, 0),
+                 piece = piece_of(file, request.chunk, request.skip, request.bytes_max);
+  return FileChunk{request.digest, request.chunk,
+                   chunks,         piece,
+                   request.skip,   static_cast<std::uint32_t>(wanted.size() - piece.size())};
 }
 
 }  // namespace signet

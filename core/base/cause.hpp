@@ -53,6 +53,8 @@ enum class Cause : std::uint8_t {
   TrainerExitedTooOften,
   TrainerKilledTooOften,
 
+  TooManyColumns,  ///< for a hello
+
   // Errors that no board reports.
   OtherColumns,       ///< those of an agent differ from those of the run
   WrongHeaderLength,  ///< of a safetensors file

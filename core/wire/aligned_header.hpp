@@ -26,18 +26,28 @@ class AlignedHeader {
   explicit AlignedHeader(ByteView frame) : size_(frame.size()), words_(frame.size() / 8 + 1) {
     std::ranges::copy(frame, std::as_writable_bytes(std::span(words_)).begin());
   }
+  flatbuffers::Verifier verifier(flatbuffers::uoffset_t tables_max = kNoLimit) const {
+    return {reinterpret_cast<const std::uint8_t*>(words_.data()), size_, /*max_depth=*/8,
+            tables_max};
+  }
+  /// Not verified.
+  const flatbuffers::Table* root() const {
+    return flatbuffers::GetRoot<flatbuffers::Table>(words_.data());
+  }
   /// The root table, or null if verification fails.
   template <typename Root>
-  const Root* open(const char* identifier, flatbuffers::uoffset_t tables_max = 64) const {
-    const auto* data = reinterpret_cast<const std::uint8_t*>(words_.data());
-    flatbuffers::Verifier verifier(data, size_, /*max_depth=*/8, tables_max);
-    return verifier.VerifyBuffer<Root>(identifier) ? flatbuffers::GetRoot<Root>(data) : nullptr;
+  const Root* open(const char* identifier, flatbuffers::uoffset_t tables_max = kNoLimit) const {
+    return verifier(tables_max).VerifyBuffer<Root>(identifier)
+               ? flatbuffers::GetRoot<Root>(words_.data())
+               : nullptr;
   }
   bool is(const char* identifier) const {
     return size_ >= 8 && flatbuffers::BufferHasIdentifier(words_.data(), identifier);
   }
 
  private:
+  static constexpr flatbuffers::uoffset_t kNoLimit = ~flatbuffers::uoffset_t{0};
+
   std::size_t size_;
   std::vector<std::uint64_t> words_;
 };

@@ -82,7 +82,7 @@ Bytes header_of(const Hello& m) {
       m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
       m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries, sizes,
       m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths,
-      m.data.only_recall);
+      m.data.only_recall, m.data.slow_rows);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -165,30 +165,32 @@ Bytes header_of(const Tensors& m) {
 
 Bytes header_of(const CatchUpRequest& m) {
   Builder b;
-  const auto body =
-      fb::CreateCatchUpRequest(b, m.run.value, m.has_replica, m.next_round.value, m.digest,
-                               m.snapshot_round.value, m.chunk, m.end_round.value);
+  const auto body = fb::CreateCatchUpRequest(
+      b, m.run.value, m.has_replica, m.next_round.value, m.digest, m.snapshot_round.value, m.chunk,
+      m.end_round.value, m.skip, m.bytes_max, m.snapshot_digest);
   return wrap<fb::CatchUp>(b, fb::CatchUpBody::CatchUpRequest, body.Union(),
                            fb::CatchUpIdentifier());
 }
 
 Bytes header_of(const SnapshotChunk& m) {
   Builder b;
-  const auto body =
-      fb::CreateSnapshotChunk(b, m.run.value, m.next_round.value, m.digest, m.chunk, m.chunks);
+  const auto body = fb::CreateSnapshotChunk(b, m.run.value, m.next_round.value, m.digest, m.chunk,
+                                            m.chunks, m.skip);
   return wrap<fb::CatchUp>(b, fb::CatchUpBody::SnapshotChunk, body.Union(),
                            fb::CatchUpIdentifier());
 }
 
 Bytes header_of(const FileRequest& m) {
   Builder b;
-  const auto body = fb::CreateFileRequest(b, b.CreateString(m.digest), m.chunk);
+  const auto body =
+      fb::CreateFileRequest(b, b.CreateString(m.digest), m.chunk, m.skip, m.bytes_max);
   return wrap<fb::CatchUp>(b, fb::CatchUpBody::FileRequest, body.Union(), fb::CatchUpIdentifier());
 }
 
 Bytes header_of(const FileChunk& m) {
   Builder b;
-  const auto body = fb::CreateFileChunk(b, b.CreateString(m.digest), m.chunk, m.chunks);
+  const auto body =
+      fb::CreateFileChunk(b, b.CreateString(m.digest), m.chunk, m.chunks, m.skip, m.rest);
   return wrap<fb::CatchUp>(b, fb::CatchUpBody::FileChunk, body.Union(), fb::CatchUpIdentifier());
 }
 
@@ -333,6 +335,7 @@ Result<Message> read(const fb::Hello& t) {
   m.data.target_magnitude = numbers_of(t.target_magnitude());
   m.data.empty_tenths = numbers_of(t.empty_tenths());
   m.data.only_recall = t.only_recall();
+  m.data.slow_rows = t.slow_rows();
   if (auto sound = read_directions(t, m.data.mean.size(), m.data.directions); !sound)
     return sound.error();
   m.late = t.late();
@@ -493,21 +496,26 @@ Result<Message> read(const fb::CatchUpRequest& t) {
                                 t.digest(),
                                 {t.snapshot_round()},
                                 t.chunk(),
-                                {t.end_round()}}};
+                                {t.end_round()},
+                                t.skip(),
+                                t.bytes_max(),
+                                t.snapshot_digest()}};
 }
 
 Result<Message> read(const fb::SnapshotChunk& t) {
   if (t.chunk() >= t.chunks()) return malformed("snapshot chunk: number outside the snapshot");
-  return Message{SnapshotChunk{{t.run()}, {t.next_round()}, t.digest(), t.chunk(), t.chunks(), {}}};
+  return Message{
+      SnapshotChunk{{t.run()}, {t.next_round()}, t.digest(), t.chunk(), t.chunks(), {}, t.skip()}};
 }
 
 Result<Message> read(const fb::FileRequest& t) {
-  return Message{FileRequest{short_text_of(t.digest()), t.chunk()}};
+  return Message{FileRequest{short_text_of(t.digest()), t.chunk(), t.skip(), t.bytes_max()}};
 }
 
 Result<Message> read(const fb::FileChunk& t) {
   if (t.chunk() >= t.chunks()) return malformed("file chunk: number outside the file");
-  return Message{FileChunk{short_text_of(t.digest()), t.chunk(), t.chunks(), {}}};
+  return Message{
+      FileChunk{short_text_of(t.digest()), t.chunk(), t.chunks(), {}, t.skip(), t.rest()}};
 }
 
 Result<Message> read(const fb::Heartbeat& t) {
@@ -532,6 +540,38 @@ Result<Message> read(const fb::Goodbye& t) {
                          {t.best()}}};
 }
 
+/// False if the columns of a hello have more words than fit into its `bytes`. They then share their
+/// lists, and the verifier would need minutes to check each list again for each column.
+bool has_own_words(const AlignedHeader& header, std::size_t bytes) {
+  using flatbuffers::Table;
+  flatbuffers::Verifier verifier = header.verifier();
+  const auto is_table = [&](const Table* table) {
+    return table != nullptr && table->VerifyTableStart(verifier) && verifier.EndTable();
+  };
+  const auto field = [&](const void* of, flatbuffers::voffset_t place) -> const void* {
+    const auto* table = static_cast<const Table*>(of);
+    return is_table(table) && table->VerifyOffset(verifier, place)
+               ? table->GetPointer<const void*>(place)
+               : nullptr;
+  };
+  const auto list = [&](const void* of, flatbuffers::voffset_t place) {
+    const auto* found =
+        static_cast<const flatbuffers::Vector<flatbuffers::Offset<Table>>*>(field(of, place));
+    return verifier.VerifyVector(found) ? found : nullptr;
+  };
+  const Table* root = verifier.VerifyOffset(0) != 0 ? header.root() : nullptr;
+  if (!is_table(root) || !root->VerifyField<std::uint8_t>(verifier, fb::Join::VT_BODY_TYPE, 1))
+    return false;
+  if (fb::JoinBody{root->GetField<std::uint8_t>(fb::Join::VT_BODY_TYPE, 0)} != fb::JoinBody::Hello)
+    return true;
+  const auto* columns =
+      list(field(field(root, fb::Join::VT_BODY), fb::Hello::VT_SIZES), fb::Sizes::VT_COLUMNS);
+  std::uint64_t words = 0;
+  for (flatbuffers::uoffset_t i = 0; columns != nullptr && i < columns->size(); ++i)
+    if (const auto* own = list(columns->Get(i), fb::ColumnWords::VT_WORDS)) words += own->size();
+  return words <= bytes;
+}
+
 Result<Message> read_header(ByteView frame) {
   if (is_tensors_frame(frame)) {
     auto tensors = decode_tensors(frame);
@@ -540,7 +580,8 @@ Result<Message> read_header(ByteView frame) {
   }
   const AlignedHeader header(frame);
   if (header.is(fb::JoinIdentifier())) {
-    const auto* root = header.open<fb::Join>(fb::JoinIdentifier());
+    const auto* root =
+        has_own_words(header, frame.size()) ? header.open<fb::Join>(fb::JoinIdentifier()) : nullptr;
     if (root == nullptr) return malformed("join message: invalid FlatBuffers data");
     if (const auto* t = root->body_as_Hello()) return read(*t);
     if (const auto* t = root->body_as_Welcome()) return read(*t);

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <vector>
 
@@ -18,9 +20,24 @@ inline constexpr std::size_t kHeaderMax = std::size_t{4} << 20;
 /// Limit in bytes of names and texts for people. decode() truncates longer texts, as they go into
 /// logs.
 inline constexpr std::size_t kTextMax = 2000;
-/// Snapshot data per chunk, in bytes: fast to transfer on a slow link, and much larger than a
-/// header.
+/// Snapshots and files are sent in chunks of so many bytes, or in pieces of them.
 inline constexpr std::size_t kChunkBytes = std::size_t{64} << 10;
+
+inline std::uint32_t chunks_of(std::size_t bytes) {
+  return static_cast<std::uint32_t>(
+      std::max<std::size_t>(1, (bytes + kChunkBytes - 1) / kChunkBytes));
+}
+/// At most `bytes_max` bytes of a chunk of `all` (0: no limit), without the first `skip`.
+inline ByteView piece_of(ByteView all, std::uint32_t chunk, std::uint32_t skip,
+                         std::uint32_t bytes_max) {
+  const auto within = [&all](std::uint64_t at) {
+    return static_cast<std::size_t>(std::min<std::uint64_t>(at, all.size()));
+  };
+  const std::uint64_t start = std::uint64_t{chunk} * kChunkBytes;
+  const std::size_t end = within(start + kChunkBytes), from = std::min(within(start + skip), end);
+  return all.subspan(from,
+                     bytes_max == 0 ? end - from : std::min<std::size_t>(bytes_max, end - from));
+}
 
 /// Limit of updates in the answer to one catch-up request. It bounds the queue of a slow reader;
 /// the agent uses it to see when to send the next request.

@@ -83,7 +83,7 @@ struct VoteTerms {
 };
 
 /// Increases when jobs get a key or word that agents must know; see setting_unknown_to().
-inline constexpr std::uint16_t kJobVersion = 6;
+inline constexpr std::uint16_t kJobVersion = 7;
 
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
@@ -190,7 +190,11 @@ struct CatchUpRequest {
   std::uint64_t digest = 0;
   RoundId snapshot_round;
   std::uint32_t chunk = 0;
-  RoundId end_round = {};  ///< requests updates before this round; 0: all
+  RoundId end_round = {};                 ///< requests updates before this round; 0: all
+  std::uint32_t skip = 0, bytes_max = 0;  ///< see piece_of()
+  std::uint64_t snapshot_digest = 0;      ///< 0: not stated
+
+  bool continues_snapshot() const { return chunk > 0 || skip > 0; }
 };
 
 struct SnapshotChunk {
@@ -199,18 +203,21 @@ struct SnapshotChunk {
   std::uint64_t digest = 0;
   std::uint32_t chunk = 0, chunks = 0;
   ByteView data;
+  std::uint32_t skip = 0;  ///< bytes of the chunk before `data`
 };
 
 /// Requests a part of a file that the job names by its digest: the backbone.
 struct FileRequest {
   std::string digest;
   std::uint32_t chunk = 0;
+  std::uint32_t skip = 0, bytes_max = 0;  ///< see piece_of()
 };
 
 struct FileChunk {
   std::string digest;
   std::uint32_t chunk = 0, chunks = 0;
   ByteView data;
+  std::uint32_t skip = 0, rest = 0;  ///< bytes of the chunk before and after `data`
 };
 
 struct Heartbeat {

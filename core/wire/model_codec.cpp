@@ -17,8 +17,9 @@ using Body = std::pair<fb::ModelsBody, flatbuffers::Offset<void>>;
 
 constexpr std::size_t kLineMax = 400;
 
-flatbuffers::Optional<double> stored(const std::optional<double>& number) {
-  return number ? flatbuffers::Optional<double>(*number) : flatbuffers::nullopt;
+template <typename T>
+flatbuffers::Optional<T> stored(const std::optional<T>& value) {
+  return value ? flatbuffers::Optional<T>(*value) : flatbuffers::nullopt;
 }
 
 Body body_of(Builder& b, const ModelOffers& m) {
@@ -33,7 +34,8 @@ Body body_of(Builder& b, const ModelOffers& m) {
 }
 
 Body body_of(Builder& b, const ModelRequest& m) {
-  return {fb::ModelsBody::ModelRequest, fb::CreateModelRequest(b, m.offer, m.offset).Union()};
+  return {fb::ModelsBody::ModelRequest,
+          fb::CreateModelRequest(b, m.offer, m.offset, m.bytes_max).Union()};
 }
 
 Body body_of(Builder& b, const ModelChunk& m) {
@@ -52,7 +54,7 @@ Body body_of(Builder& b, const ModelReport& m) {
         one.run.value, one.run_name.c_str(), one.since, one.unchecked, stored(one.score.accuracy),
         stored(one.score.loss), stored(one.score.mean_error), stored(one.live_error),
         stored(one.live_trivial_error), one.live_forecasts, one.unfit, one.data_age_days,
-        one.left_out_percent, one.stays_unusual));
+        one.left_out_percent, one.stays_unusual, stored(one.loses_to_trivial)));
   return {fb::ModelsBody::ModelReport,
           fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models,
                                       stored(m.budget.limit), stored(m.budget.spent),
@@ -115,7 +117,7 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
          ModelScore{finite(one->accuracy()), finite(one->loss()), finite(one->mean_error())},
          finite(one->live_error()), finite(one->live_trivial_error()), one->live_forecasts(),
          one->unfit(), one->data_age_days(), std::min(one->left_out_percent(), 100U),
-         one->stays_unusual()});
+         one->stays_unusual(), one->loses_to_trivial()});
   }
   return ModelMessage{std::move(m)};
 }
@@ -144,13 +146,12 @@ Result<ModelMessage> decode_model_message(ByteView frame) {
   using model_codec_detail::invalid;
   if (frame.size() > kHeaderMax) return invalid("it is too large");
   const AlignedHeader header(frame);
-  const auto* root = is_model_frame(frame)
-                         ? header.open<fb::Models>(fb::ModelsIdentifier(), 4 * kOfferedJobsMax)
-                         : nullptr;
+  const auto* root =
+      is_model_frame(frame) ? header.open<fb::Models>(fb::ModelsIdentifier()) : nullptr;
   if (root == nullptr) return invalid("invalid FlatBuffers data");
   if (const auto* t = root->body_as_ModelOffers()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_ModelRequest())
-    return ModelMessage{ModelRequest{t->offer(), t->offset()}};
+    return ModelMessage{ModelRequest{t->offer(), t->offset(), t->bytes_max()}};
   if (const auto* t = root->body_as_ModelChunk()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_ModelReport()) return model_codec_detail::read(*t);
   return invalid("unknown kind");

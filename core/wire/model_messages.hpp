@@ -47,6 +47,7 @@ struct ModelOffers {
 
 struct ModelRequest {
   std::uint64_t offer = 0, offset = 0;
+  std::uint32_t bytes_max = 0;  ///< 0: kChunkBytes
 
   bool operator==(const ModelRequest&) const = default;
 };
@@ -89,6 +90,8 @@ struct BoardModel {
   /// ended in a long one.
   std::uint32_t left_out_percent = 0;
   bool stays_unusual = false;
+  /// The model in use, on the held-out samples of a later run; none until it is measured there.
+  std::optional<bool> loses_to_trivial = {};
 
   bool operator==(const BoardModel&) const = default;
 };

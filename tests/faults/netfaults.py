@@ -8,8 +8,9 @@ import os
 import subprocess
 import sys
 import time
+from pathlib import Path
 
-from fleet import Fleet, end, options_of, require, run, wait_until
+from fleet import Fleet, end, options_of, require, run, undisturbed, wait_until
 
 AGENTS = 3
 PORT = 7300
@@ -60,6 +61,11 @@ class Wires:
         """Up and down, of all links, with the headers of TCP/IP and what was sent again."""
         stats = [list(map(int, self.say("stats", link).split())) for link in range(AGENTS)]
         return sum(s[1] for s in stats), sum(s[3] for s in stats)
+
+    def cut(self):
+        """Resets all connections, and counts them."""
+        command = ["ip", "netns", "exec", self.hub, "ss", "--kill", "--no-header", "--tcp", "state", "established"]
+        return len(subprocess.run(command, check=True, capture_output=True).stdout.splitlines())
 
     def ip(self, space, *words):
         subprocess.run(["ip", "-n", space, *words], check=True)
@@ -273,11 +279,46 @@ def narrow(options, rows):
         require(row["catch_up_excess"] <= 0.2, "catching up asks for more than what is missing")
 
 
+# Name, words, units, bits a second, and seconds between two breaks. No connection lasts for a whole download, and at
+# 40 kbit/s a download takes eight times round.silence_s.
+DOWNLOADS = [("crawling", "40 kbit/s", 1500, 40_000, None),
+             ("breaking", "1 Mbit/s, broken every 5 s", NARROW_UNITS, 1_000_000, 5)]
+
+
+def download(options, rows, name, words, units, rate_bit, break_s):
+    """All agents fetch a starting model, and then vote."""
+    undisturbed(options, f"{name}-start", 1, agents=1, units=units)
+    start = Path(options.folder, f"{name}-start", "run.safetensors")
+    least_s = start.stat().st_size * 8 / rate_bit
+    with FarFleet(options, options.seed, name, units) as fleet:
+        job = Path(fleet.path("job.toml"))
+        job.write_text(job.read_text().replace("[model]", f'[model]\nstart = "{start}"'))
+        fleet.wires.set("all", rate_bit=rate_bit)
+        fleet.start_all()
+        began, breaks, cut = time.monotonic(), 0, 0
+
+        def have_voted():
+            nonlocal breaks, cut
+            if break_s and time.monotonic() - began >= (breaks + 1) * break_s:
+                cut += fleet.wires.cut()
+                breaks += 1
+            return sum(votes >= 2 for votes in (fleet.votes() or {}).values()) == AGENTS
+
+        wait_until(have_voted, 2 * least_s + 30, f"{words}: two votes of each agent", every=0.1)
+        rows.append({"network": words, "seconds": round(time.monotonic() - began, 1), "least_s": round(least_s, 1)})
+        print(f"{words}: the starting model needs {least_s:.0f} s; all agents have voted twice after "
+              f"{rows[-1]['seconds']} s and {breaks} breaks", flush=True)
+        require(not break_s or cut >= AGENTS, "no connection broke; `ss --kill` needs CONFIG_INET_DIAG_DESTROY")
+
+
 def body(options, rows):
     if options.only in ("", "narrow"):
         narrow(options, rows)
-    if options.only == "narrow":
-        return "one bit a parameter each way"
+    for name, *link in DOWNLOADS:
+        if options.only in ("", name):
+            download(options, rows, name, *link)
+    if options.only and rows:
+        return f"{rows[0]['network']}: passed"
     with FarFleet(options, options.seed) as fleet:
         fleet.start_all()
         fleet.await_round(50)

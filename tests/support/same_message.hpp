@@ -48,20 +48,20 @@ inline auto fields_of(const Tensors& m) {
   return std::tie(run, round, digest, tensors);
 }
 inline auto fields_of(const CatchUpRequest& m) {
-  const auto& [run, has_replica, next, digest, snapshot, chunk, end] = m;
-  return std::tie(run, has_replica, next, digest, snapshot, chunk, end);
+  const auto& [run, has_replica, next, digest, snapshot, chunk, end, skip, most, its_digest] = m;
+  return std::tie(run, has_replica, next, digest, snapshot, chunk, end, skip, most, its_digest);
 }
 inline auto fields_of(const SnapshotChunk& m) {
-  const auto& [run, next, digest, chunk, chunks, data] = m;
-  return std::tie(run, next, digest, chunk, chunks, data);
+  const auto& [run, next, digest, chunk, chunks, data, skip] = m;
+  return std::tie(run, next, digest, chunk, chunks, data, skip);
 }
 inline auto fields_of(const FileRequest& m) {
-  const auto& [digest, chunk] = m;
-  return std::tie(digest, chunk);
+  const auto& [digest, chunk, skip, most] = m;
+  return std::tie(digest, chunk, skip, most);
 }
 inline auto fields_of(const FileChunk& m) {
-  const auto& [digest, chunk, chunks, data] = m;
-  return std::tie(digest, chunk, chunks, data);
+  const auto& [digest, chunk, chunks, data, skip, rest] = m;
+  return std::tie(digest, chunk, chunks, data, skip, rest);
 }
 inline auto fields_of(const Heartbeat& m) {
   const auto& [run, round, activity, vote_received, heat, load] = m;

@@ -22,6 +22,8 @@ inline std::vector<Message> sample_messages() {
                                 TensorMatching::ByName};
   const VoteTerms carry{0, 0, false, true, true, 1e-4F, 6000, std::vector<std::uint8_t>(16, 120)};
   const DataSizes sizes{{3, 1, 24}, {"off", "on"}, 7, {{"wind", {"N", "S"}}, {"site", {}}}};
+  Hello slow;
+  slow.data.slow_rows = 750;
   return {
       Hello{1,
             2,
@@ -125,6 +127,11 @@ inline std::vector<Message> sample_messages() {
       Welcome{1, {7}, run, "", false, {}, 0, {}, "", 0, 0, {}, {}, false, false, false, true},
       Refuse{RefusalReason::DataMismatch, "other columns", {}, 1, 1, true},
       Goodbye{run, GoodbyeReason::Declined, "no data", {}, 0, 1000, 2000},
+      CatchUpRequest{run, false, {}, 0, {40}, 2, {}, 4096, 8192, 0xbeef},
+      SnapshotChunk{run, {40}, 0xbeef, 2, 9, chunk, 4096},
+      FileRequest{"0123abcd", 3, 1024, 2048},
+      FileChunk{"0123abcd", 3, 9, chunk, 1024, 512},
+      slow,
   };
 }
 

@@ -205,9 +205,9 @@ Findings check_message_searches(const SourceFile& file) {
       "|" + text + R"re(\s*[=!]=\s*"[^"]|[^"]"\s*[=!]=\s*[\w.>()-]*?)re" + text +
       R"re(|\b(strstr|regex_search|regex_match|search)\s*\(\s*[\w.>()-]*?)re" + text);
   Findings findings;
-  // civetweb gives the cause of a failed start only as text.
+  // civetweb gives the cause of a failed start only as text, and so do released agents for a pause.
   if (!is_cpp(file.path) || starts_with(file.path, "tests") ||
-      file.path == "coordinator/page/page_server.cpp")
+      file.path == "coordinator/page/page_server.cpp" || file.path == "core/wire/reasons.hpp")
     return findings;
   const std::string code = code_only(file.text);
   for (auto hit = std::sregex_iterator(code.begin(), code.end(), search);

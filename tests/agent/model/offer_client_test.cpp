@@ -69,7 +69,7 @@ TEST_CASE("the backbone is only fetched if the board lacks it", "[agent][offers]
   client.set_offers({offer_of(5, 10, 6)});
   CHECK(fetch(client) == 5);
   client.fetch_more();
-  CHECK((client.next_request(kStart) == ModelRequest{5, 4}));
+  CHECK(client.next_request(kStart).value().offset == 4);
   client.add_chunk(kStart, {5, 4, Bytes(6)});
   const auto fetched = client.take_fetched();
   CHECK((fetched && fetched->file->size() == 10));
@@ -89,11 +89,23 @@ TEST_CASE("a download pauses once after the header, because the board may hold t
   REQUIRE(client.take_fetched());
   CHECK(client.fetches(kStart));
   client.fetch_more();
-  CHECK((client.next_request(kStart) == ModelRequest{5, 16}));
+  CHECK(client.next_request(kStart).value().offset == 16);
   client.add_chunk(kStart, {5, 16, Bytes(4)});
   CHECK_FALSE(client.take_fetched());
   client.add_chunk(kStart, {5, 20, Bytes(4)});
   CHECK(client.take_fetched());
+}
+
+TEST_CASE("a download continues after a reconnection, at once and in smaller pieces",
+          "[agent][offers]") {
+  OfferClient client;
+  client.set_offers({offer_of(5, 30)});
+  REQUIRE(client.next_request(kStart));
+  client.add_chunk(kStart, {5, 0, Bytes(4)});
+  CHECK((client.next_request(kStart) == ModelRequest{5, 4, 16384}));
+  CHECK_FALSE(client.next_request(kStart));
+  client.ask_again();
+  CHECK((client.next_request(kStart) == ModelRequest{5, 4, 8192}));
 }
 
 TEST_CASE("a file that is cut off, or withdrawn, is not considered", "[agent][offers]") {

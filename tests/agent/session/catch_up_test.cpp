@@ -144,17 +144,67 @@ TEST_CASE("only a lost chunk is requested again, not the whole snapshot", "[agen
   CHECK(fixture.session().replica()->digest() == digest(std::span<const float>(y)));
 }
 
-TEST_CASE("half a snapshot is forgotten with the coordinator that it was of", "[agent][session]") {
+TEST_CASE("half a snapshot is continued after a reconnection, unless the coordinator has another",
+          "[agent][session]") {
   const auto x = big_parameters(1), y = big_parameters(2);
+  for (const auto* served : {&x, &y}) {
+    SessionFixture fixture = big_fixture();
+    SnapshotChunk piece = big_chunk(x, 100, 0);
+    piece.data = piece.data.first(5000);
+    fixture.hear(piece);
+    fixture.step(Connected{});
+    fixture.welcome(100);
+    fixture.welcome(100);
+    const auto* request = fixture.last_sent<CatchUpRequest>();
+    REQUIRE(request != nullptr);
+    CHECK(
+        (request->chunk == 0 && request->skip == 5000 && request->snapshot_digest == piece.digest));
+    // An older coordinator sends whole chunks.
+    for (const std::uint32_t index : {0U, 1U, 2U}) fixture.hear(big_chunk(*served, 100, index));
+    CHECK(fixture.session().replica()->digest() == digest(std::span<const float>(*served)));
+  }
+}
+
+TEST_CASE("each silence during a download doubles the silence that is allowed",
+          "[agent][session]") {
   SessionFixture fixture = big_fixture();
-  fixture.hear(big_chunk(x, 100, 0));
-  fixture.refuse(RefusalReason::UnknownPeer);
+  const Duration silence = fixture.session().job()->round.silence;
+  fixture.pass(silence);
+  REQUIRE(fixture.reconnects == 1);
   fixture.welcome(100);
   fixture.welcome(100);
-  REQUIRE(fixture.last_sent<CatchUpRequest>() != nullptr);
-  CHECK(fixture.last_sent<CatchUpRequest>()->chunk == 0);
-  for (const std::uint32_t index : {0U, 1U, 2U}) fixture.hear(big_chunk(y, 100, index));
-  CHECK(fixture.session().replica()->digest() == digest(std::span<const float>(y)));
+  fixture.pass(silence * 3 / 2);
+  CHECK(fixture.reconnects == 1);
+  fixture.pass(silence);
+  CHECK(fixture.reconnects == 2);
+}
+
+TEST_CASE("an agent leaves a connection on which no hello is answered", "[agent][session]") {
+  SessionFixture fixture;
+  fixture.step(TimePassed{});
+  for (int answer = 0; answer < 2; ++answer) {
+    fixture.refuse(RefusalReason::NotBegun);
+    fixture.pass(std::chrono::seconds(1));
+  }
+  fixture.refuse(RefusalReason::NotBegun);
+  fixture.pass(std::chrono::minutes(14));
+  CHECK(fixture.reconnects == 0);
+  fixture.pass(std::chrono::minutes(3));
+  CHECK(fixture.reconnects == 1);
+}
+
+TEST_CASE("pieces of a download shrink on a slow link, and grow on a fast one",
+          "[agent][session]") {
+  for (const double rate : {300.0, 5000.0, 1e6}) {
+    PieceSize piece;
+    Instant now{};
+    for (int i = 0; i < 10; ++i) {
+      piece.requested(now);
+      now += Duration(static_cast<Duration::rep>(1e6 * piece.bytes() / rate));
+      piece.arrived(now);
+    }
+    CHECK(piece.bytes() == (rate < 1000 ? 1024 : rate < 1e4 ? 8192 : kChunkBytes));
+  }
 }
 
 TEST_CASE("a snapshot with a wrong digest or shape is discarded and requested again",
@@ -297,6 +347,8 @@ TEST_CASE("a snapshot is put together from its chunks in order", "[agent][sessio
   CHECK_FALSE(*assembly.add(big_chunk(x, 8, 1)));  // of another round
   CHECK_FALSE(*assembly.add(big_chunk(y, 9, 1)));  // of other parameters
   CHECK(*assembly.add(big_chunk(x, 9, 1)));
+  CHECK_FALSE(*assembly.add(big_chunk(x, 9, 0)));  // a repeated answer
+  CHECK(assembly.next_chunk() == 2);
   CHECK_FALSE(assembly.complete());
   CHECK(*assembly.add(big_chunk(y, 30, 0)));  // begins anew
   CHECK(assembly.round() == RoundId{30});
@@ -317,9 +369,6 @@ TEST_CASE("a snapshot is put together from its chunks in order", "[agent][sessio
     REQUIRE_FALSE(refused);
     CHECK(refused.error().kind == ErrorKind::Mismatch);
   }
-  chunk = big_chunk(x, 9, 0);
-  chunk.data = chunk.data.first(chunk.data.size() - 1);
-  CHECK_FALSE(assembly.add(chunk));
   chunk = big_chunk(x, 9, 2);
   chunk.data = big_chunk(x, 9, 0).data;
   CHECK_FALSE(assembly.add(chunk));

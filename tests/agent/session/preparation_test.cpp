@@ -140,6 +140,22 @@ TEST_CASE("an agent fetches a missing backbone, also if chunks are lost or repea
   CHECK((*loaded == f.file));
 }
 
+TEST_CASE("a backbone arrives in pieces over a link that breaks after each", "[agent][session]") {
+  Download f;
+  for (int piece = 0; piece < 200 && f.loads == 1; ++piece) {
+    const FileRequest request = *f.last_sent<FileRequest>();
+    const ByteView data = piece_of(f.file, request.chunk, request.skip, request.bytes_max);
+    const std::size_t rest = piece_of(f.file, request.chunk, request.skip, 0).size() - data.size();
+    f.hear(FileChunk{f.digest, request.chunk, 3, data, request.skip,
+                     static_cast<std::uint32_t>(rest)});
+    if (f.loads > 1) break;
+    f.step(Connected{});
+    f.welcome(0, false);
+  }
+  REQUIRE(f.loads == 2);
+  CHECK((*std::get<LoadData>(f.actions.at(0)).job.data.media.backbone_file == f.file));
+}
+
 TEST_CASE("an agent refuses a backbone with another digest", "[agent][session]") {
   Download f;
   f.file[100] = std::byte{0};

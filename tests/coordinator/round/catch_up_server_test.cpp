@@ -335,6 +335,23 @@ TEST_CASE("chunk requests for an unknown snapshot start with a new one", "[coord
   CHECK(chunk_of(request) == 2);
 }
 
+TEST_CASE("a reader continues a released snapshot only if the parameters are the same",
+          "[coordinator][round]") {
+  ServedRun run(kManyParameters);
+  run.close_rounds(3);
+  CatchUpRequest request{kServedRun, false, {},  0,    RoundId{3},
+                         1,          {},    100, 1000, run.now().digest()};
+  const auto place = [&] {
+    const auto answer = run.ask(request);
+    const auto chunk = std::get<SnapshotChunk>(decoded(answer.at(0)));
+    CHECK(chunk.data.size() == 1000);
+    return chunk.chunk * kChunkBytes + chunk.skip;
+  };
+  CHECK(place() == kChunkBytes + 100);
+  ++request.snapshot_digest;
+  CHECK(place() == 0);
+}
+
 TEST_CASE("the log keeps no more than it may serve", "[coordinator][round]") {
   ServedRun run;
   std::vector<std::weak_ptr<const UpdateRecord>> records;

@@ -1,5 +1,6 @@
 #include "core/wire/codec.hpp"
 
+#include <algorithm>
 #include <cstring>
 #include <limits>
 #include <string>
@@ -256,6 +257,36 @@ TEST_CASE("numbers without meaning are refused", "[core][wire]") {
   auto chunk = std::get<SnapshotChunk>(messages[8]);
   chunk.chunk = chunk.chunks;
   CHECK_FALSE(through(chunk));
+}
+
+TEST_CASE("a hello may have thousands of columns of words, unless they share a long list",
+          "[core][wire]") {
+  constexpr std::uint32_t kColumns = 3001;
+  Hello hello;
+  auto& words = hello.sizes.emplace().words;
+  for (std::uint32_t i = 0; i < kColumns; ++i) words["c" + std::to_string(i)] = {"on", "off"};
+  words.begin()->second.resize(256, "");
+  std::vector<Bytes> frames = encode(hello);
+  const auto whole = decode(test::views_of(frames));
+  REQUIRE(whole);
+  CHECK(std::get<Hello>(*whole).sizes == hello.sizes);
+
+  // The list of columns is its length and an offset for each. All now lead to the first column.
+  std::vector<std::uint32_t> numbers(frames[0].size() / 4);
+  std::memcpy(numbers.data(), frames[0].data(), 4 * numbers.size());
+  const auto list = std::ranges::find(numbers, kColumns) + 1;
+  for (std::uint32_t i = 1; i < kColumns; ++i) list[i] = list[0] - 4 * i;
+  std::memcpy(frames[0].data(), numbers.data(), 4 * numbers.size());
+  CHECK(decode(test::views_of(frames)).error().message == "join message: invalid FlatBuffers data");
+}
+
+TEST_CASE("the pieces of a file lie within their chunk", "[core][wire]") {
+  const Bytes file(kChunkBytes + 10);
+  CHECK(piece_of(file, 0, 0, 0).size() == kChunkBytes);
+  CHECK(piece_of(file, 0, kChunkBytes - 3, 100).size() == 3);
+  CHECK(piece_of(file, 1, 4, 2).data() == file.data() + kChunkBytes + 4);
+  CHECK(piece_of(file, 1, 4, 0).size() == 6);
+  CHECK(piece_of(file, ~0U, ~0U, ~0U).empty());
 }
 
 TEST_CASE("a vote has d/8 bytes and a small header", "[core][wire]") {

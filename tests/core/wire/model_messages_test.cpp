@@ -16,7 +16,8 @@ TEST_CASE("messages about models arrive whole", "[wire]") {
                          1000,   true, {0.5, 1.5, 2.5},        0.25,          0.75,     48};
   const std::vector<ModelMessage> messages{
       ModelOffers{"ada", RunId{3}, 5, {{7, "room", RunId{3}, "2", 99, 1000, 400, true}}},
-      ModelRequest{7, 65536}, ModelChunk{7, 0, Bytes(kChunkBytes, std::byte{3}), "name = \"a\"\n"},
+      ModelRequest{7, 65536, 4096},
+      ModelChunk{7, 0, Bytes(kChunkBytes, std::byte{3}), "name = \"a\"\n"},
       ModelReport{AgentStage::Gone, 5, {model, {"other"}}, {8.0, 3.0, 7.0}}};
   for (const ModelMessage& message : messages) {
     const auto decoded = received(message);

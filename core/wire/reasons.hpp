@@ -1,0 +1,20 @@
+// An agent's reason for a pause or a failure is one of its fixed phrases, and quotes nothing of the
+// user's. Released agents send no other sign of its kind, so these words are part of the protocol.
+#pragma once
+
+#include <string_view>
+
+namespace signet {
+
+/// Begins the reason of a board that only rests between its gradients.
+inline constexpr std::string_view kSlowedPrefix = "slowed: ";
+
+inline bool is_slowed(std::string_view reason) {
+  return reason.starts_with(kSlowedPrefix);
+}
+
+inline bool is_about_trainer(std::string_view reason) {
+  return reason.find("trainer") != std::string_view::npos;
+}
+
+}  // namespace signet
