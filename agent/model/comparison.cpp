@@ -273,4 +273,10 @@ bool have_same_inputs(const ModelCard& a, const ModelCard& b) {
          std::ranges::is_permutation(a.feature_names, b.feature_names);
 }
 
+bool reads_like(const ModelCard& card, const Job& job) {
+  ModelCard of_job = model_card(job);
+  add_data(normalisation_of(card), of_job);
+  return have_same_task(card, of_job) && have_same_inputs(card, of_job);
+}
+
 }  // namespace signet

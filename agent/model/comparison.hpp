@@ -14,6 +14,7 @@
 namespace signet {
 
 class Dataset;
+struct Job;
 
 /// The sorted names of the classes that a comparison is limited to; none: all.
 using ComparedClasses = std::optional<std::vector<std::string>>;
@@ -54,5 +55,7 @@ Result<SampleErrors> sample_errors(const ModelCard& card, std::span<const float>
 bool have_same_task(const ModelCard& a, const ModelCard& b);
 /// True if both models read the same samples from the same files.
 bool have_same_inputs(const ModelCard& a, const ModelCard& b);
+/// True if the samples of `job` are made like those of the model. Their columns are not known here.
+bool reads_like(const ModelCard& card, const Job& job);
 
 }  // namespace signet

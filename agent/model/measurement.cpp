@@ -1,11 +1,13 @@
 #include "agent/model/measurement.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "agent/model/board_labels.hpp"
 #include "agent/model/comparison.hpp"
 #include "agent/model/private_model.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/trivial_answer.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/predictor.hpp"
 
@@ -90,22 +92,46 @@ void add_old_model(const Contest& contest, const StoredModel& old, Measurement& 
   if (evidence.has_rival) compare_models(contest, old, found);
 }
 
+/// For a job that balances its classes, each class has the same weight, as in `errors`.
+bool loses_on(const Dataset& data, std::span<const std::size_t> samples, const SampleErrors& errors,
+              bool balances) {
+  if (!errors.score.accuracy) {
+    const std::vector<std::uint32_t> held(samples.begin(), samples.end());
+    const auto trivial = trivial_regression(data, held);
+    return trivial && is_clearly_worse(errors.score, trivial->score, samples.size());
+  }
+  std::map<std::int32_t, double> counts;
+  double most = 0;
+  for (const std::size_t sample : samples) most = std::max(most, ++counts[data.labels()[sample]]);
+  const double trivial = balances ? 1 / static_cast<double>(counts.size())
+                                  : most / static_cast<double>(samples.size());
+  // A log with one class cannot show what a model is good for.
+  return counts.size() > 1 && is_clearly_worse({1 - errors.mean()}, {trivial}, samples.size());
+}
+
 }  // namespace
 
-ModelScore present_score(const Job& job, const StoredModel& in_use, const BoardModels& files,
-                         const LoadSamples& load) {
+std::optional<PresentScore> present_score(const Job& job, const StoredModel& in_use,
+                                          const BoardModels& files, const LoadSamples& load) {
   const ModelCard& card = in_use.model.card;
+  if (!reads_like(card, job)) return std::nullopt;
   const bool is_adapted = !card.adapted_from.empty();
   const auto reference = is_adapted ? files.read_reference(in_use.model) : std::nullopt;
   const auto data = load_samples(load, job);
-  if ((is_adapted && !reference) || !data ||
-      card.data.series.stretch_ms != job.data.series.stretch_ms)
-    return {};
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(in_use.labels).value_or(1));
-  const auto errors = held_out_errors(card, reference ? *reference : in_use.model.parameters,
-                                      data->get(), share, {card});
-  return errors ? errors->score : ModelScore();
+  if ((is_adapted && !reference) || !data || share == 0 ||
+      card.data.series.stretch_ms != job.data.series.stretch_ms)
+    return PresentScore();
+  const auto samples = samples_to_compare(**data, share);
+  if (samples.size() < kComparedSamplesMin) return PresentScore();
+  const auto errors = sample_errors(card, reference ? *reference : in_use.model.parameters, **data,
+                                    samples, {card, job.training.balance_classes});
+  if (!errors) return std::nullopt;  // The data have other columns.
+  // A forecast falls back on the trivial answer by itself, so only its live error tells.
+  return PresentScore{errors->score,
+                      card.data.series.derive != Derive::Changes &&
+                          loses_on(**data, samples, *errors, job.training.balance_classes)};
 }
 
 Measurement measure_models(const Contest& contest) {

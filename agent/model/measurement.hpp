@@ -32,9 +32,14 @@ struct Measurement {
 /// Measures both models, or the reference copies of adapted ones, on held-out samples.
 Measurement measure_models(const Contest& contest);
 
+struct PresentScore {
+  ModelScore score = {};  ///< empty with too few samples
+  std::optional<bool> loses_to_trivial = {};
+};
+
 /// The result of the model in use on the samples that `job` now holds out, and that the model has
-/// not trained on. Empty if they are too few.
-ModelScore present_score(const Job& job, const StoredModel& in_use, const BoardModels& files,
-                         const LoadSamples& load);
+/// not trained on. None if the job's samples have other inputs or targets than the model.
+std::optional<PresentScore> present_score(const Job& job, const StoredModel& in_use,
+                                          const BoardModels& files, const LoadSamples& load);
 
 }  // namespace signet

@@ -68,6 +68,7 @@ void add_file(const ModelLabels& file, BoardModel& model) {
   if (model.run != parse_run_id(file.run())) {
     model.run_name.clear();
     model.score = {};
+    model.loses_to_trivial.reset();
   }
   model.run = parse_run_id(file.run());
   model.since = last_change(file.path);
@@ -151,9 +152,10 @@ void ModelTaker::measure_in_use(RunId run, const Job& job) {
   worker().post([this, job, files = *files_]() -> Worker::Completion {
     const auto in_use = read_stored(files.current(job.name));
     if (!in_use || is_of_private_job(in_use->labels)) return [] {};
-    return [this, name = job.name, of_run = parse_run_id(in_use->labels.run()),
-            score = present_score(job, *in_use, files, load_)] {
-      client_.set_score(name, of_run, score);
+    const auto now = present_score(job, *in_use, files, load_);
+    if (!now) return [] {};
+    return [this, name = job.name, of_run = parse_run_id(in_use->labels.run()), now] {
+      client_.set_score(name, of_run, now->score, now->loses_to_trivial);
       save_decisions();
       next_report_ = Instant::min();
     };
@@ -197,6 +199,7 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
       earlier == client_.decisions().end() ? BoardModel{offer.job} : earlier->second;
   if (choice.outcome == OfferOutcome::Taken) {
     if (decision.run != offer.run) decision.score = {};
+    decision.loses_to_trivial.reset();
     decision.run = offer.run;
     decision.run_name = offer.run_name;
   }

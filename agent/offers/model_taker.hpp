@@ -36,7 +36,10 @@ class ModelTaker {
   /// Takes a frame for which is_model_frame() is true.
   void receive(Instant now, ByteView frame);
   /// The coordinator of a new connection may be an older one.
-  void connected() { coordinator_offers_ = false; }
+  void connected() {
+    coordinator_offers_ = false;
+    client_.ask_again();
+  }
   bool coordinator_offers() const { return coordinator_offers_; }
   /// Call it in each turn of the loop, and at due().
   void turn(Instant now);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cmath>
+#include <cstdint>
 #include <optional>
 
 #include "core/base/ids.hpp"
@@ -33,6 +34,18 @@ inline bool is_better(const ModelScore& a, const ModelScore& b) {
   if (!a.known() || !b.known()) return a.known();
   if (a.accuracy && b.accuracy) return *a.accuracy > *b.accuracy;
   return a.loss && b.loss && *a.loss < *b.loss;
+}
+
+/// True if `score` is worse than the `trivial` answer on the same samples by more than chance.
+inline bool is_clearly_worse(const ModelScore& score, const ModelScore& trivial,
+                             std::uint64_t samples) {
+  constexpr std::uint64_t kSamplesMin = 100;
+  constexpr double kErrorFactor = 1.25, kMoreMistakes = 0.05;
+  if (samples < kSamplesMin) return false;
+  if (score.accuracy && trivial.accuracy)
+    return *score.accuracy + kMoreMistakes < *trivial.accuracy;
+  return score.mean_error && trivial.mean_error &&
+         *score.mean_error > kErrorFactor * *trivial.mean_error;
 }
 
 }  // namespace signet
