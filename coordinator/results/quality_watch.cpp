@@ -114,7 +114,7 @@ bool QualityWatch::has_learned() const {
   constexpr double kLossShareMax = 2.0 / 3;
   const double first =
       first_losses_.empty() ? last_.start_train_loss.value_or(0) : mean(first_losses_);
-  return !losses_.empty() && mean(losses_) < kLossShareMax * first;
+  return first > 0 && !losses_.empty() && mean(losses_) < kLossShareMax * first;
 }
 
 bool has_risen_unmeasured(const Quality& quality) {
@@ -137,7 +137,8 @@ Quality QualityWatch::with_warnings(Quality quality) const {
   std::optional<double> first = quality.start_train_loss;
   // One batch says little about a trained model.
   if (continues_) first = first_losses_.empty() ? std::nullopt : std::optional(mean(first_losses_));
-  if (first && !quality.start.loss && losses_.size() == kRoundsCompared &&
+  // A ratio says nothing about a negative loss, such as that of a likelihood.
+  if (first > 0 && !quality.start.loss && losses_.size() == kRoundsCompared &&
       std::ranges::min(losses_) > kRiseFactor * *first + (classifies_ ? kRiseOfClassifier : 0))
     quality.warnings.push_back(
         std::string(kRiseWarning) + "rose from " + short_number(*first) + " to " +

@@ -28,6 +28,14 @@ TEST_CASE("a training loss that stays above the first one is reported, also afte
   CHECK(after(1, 0.3).empty());
 }
 
+TEST_CASE("a steady negative loss neither rises nor falls by a ratio", "[coordinator][results]") {
+  test::RoundFixture fixture;
+  QualityWatch watch(fixture.job());
+  for (std::uint64_t round = 0; round < 30; ++round) watch.add_round(RoundId{round}, -1.7);
+  CHECK(watch.quality().warnings.empty());
+  CHECK_FALSE(watch.has_learned());
+}
+
 TEST_CASE("the final table has no result of an earlier model", "[coordinator][results]") {
   QualityWatch watch(test::round_job());
   Quality result;
