@@ -2,18 +2,19 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
-#include "core/base/text.hpp"
-#include "core/data/names.hpp"
 #include "core/data/summary.hpp"
 
 namespace signet {
 
 namespace {
 
-constexpr std::size_t kBoardsOfClassMax = 5, kLostNamedMax = 3;
-// A lower recall often halves by chance.
+// A lower recall may vanish by chance.
 constexpr double kKnownRecall = 0.25;
+// The recall includes trained rows, so that of an overfitted model is far higher than that of a
+// better one.
+constexpr double kRecallMin = 0.1, kShareOfEarlierMin = 0.25;
 
 std::string whole_percent(double share) {
   return std::to_string(std::lround(100 * share)) + " %";
@@ -25,7 +26,7 @@ std::string loss_of(const ClassRecall& earlier, std::span<const ClassRecall> now
   if (found == now.end()) return "is absent";
   if (!earlier.recall) return "";
   if (!found->recall) return "was no longer measured";
-  if (*found->recall >= *earlier.recall / 2) return "";
+  if (*found->recall >= std::max(kRecallMin, kShareOfEarlierMin * *earlier.recall)) return "";
   return "fell from a recall of " + whole_percent(*earlier.recall) + " to " +
          whole_percent(*found->recall);
 }
@@ -45,27 +46,24 @@ std::vector<ClassRecall> recalls_of(const BoardHoldouts& boards) {
       // Boards count alike, so that none can outweigh the others by claiming more samples.
       sum += (is_older ? sums.class_correct : sums.recall_correct)[label] / samples;
       ++count;
-      if (classes[label].boards.size() < kBoardsOfClassMax) classes[label].boards.push_back(name);
+      if (classes[label].boards.size() < ClassRecall::kBoardsMax)
+        classes[label].boards.push_back(name);
     }
     if (count > 0) classes[label].recall = sum / count;
   }
   return classes;
 }
 
-std::string lost_classes(std::span<const ClassRecall> earlier, std::span<const ClassRecall> now) {
+std::vector<LostClass> lost_classes(std::span<const ClassRecall> earlier,
+                                    std::span<const ClassRecall> now) {
   const bool was_measured =
       std::ranges::any_of(earlier, [](const ClassRecall& one) { return one.recall.has_value(); });
-  std::string text;
-  std::size_t lost = 0;
+  std::vector<LostClass> lost;
   for (const ClassRecall& one : earlier) {
     if (was_measured && one.recall.value_or(0) < kKnownRecall) continue;
-    const std::string loss = loss_of(one, now);
-    if (loss.empty() || ++lost > kLostNamedMax) continue;
-    text += (text.empty() ? "the class " : ", and the class ") + quoted_text(one.name) +
-            (one.boards.empty() ? " " : " of " + names_text(one.boards) + " ") + loss;
+    if (std::string how = loss_of(one, now); !how.empty()) lost.push_back({one, std::move(how)});
   }
-  return lost > kLostNamedMax ? text + " (and " + std::to_string(lost - kLostNamedMax) + " more)"
-                              : text;
+  return lost;
 }
 
 }  // namespace signet

@@ -15,6 +15,9 @@ struct ClassRecall {
   std::optional<double> recall = {};     ///< none: it was measured on fewer than kGroupMin samples
   std::vector<std::string> boards = {};  ///< the first few that have measured it
 
+  static constexpr std::size_t kBoardsMax = 5;
+  /// False if other boards may have the class too.
+  bool lists_all_boards() const { return !boards.empty() && boards.size() < kBoardsMax; }
   bool operator==(const ClassRecall&) const = default;
 };
 
@@ -22,11 +25,17 @@ struct ClassRecall {
 /// samples.
 std::vector<ClassRecall> recalls_of(const BoardHoldouts& boards);
 
-/// The classes that an `earlier` model knew, and that `now` are absent, not measured or below half
-/// their recall: "the class 'clog' of 'cellar' is absent". "" if there are none.
+struct LostClass {
+  ClassRecall earlier;
+  std::string how;  ///< such as "is absent"
+};
+
+/// The classes that an `earlier` model knew, and that `now` are absent, not measured, or have
+/// collapsed: to a recall under 10 %, or under a quarter of the earlier one.
 ///
 /// A model knows the classes with a recall of at least a quarter; one without any measurement knows
 /// all its classes.
-std::string lost_classes(std::span<const ClassRecall> earlier, std::span<const ClassRecall> now);
+std::vector<LostClass> lost_classes(std::span<const ClassRecall> earlier,
+                                    std::span<const ClassRecall> now);
 
 }  // namespace signet

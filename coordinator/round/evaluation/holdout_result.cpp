@@ -125,14 +125,9 @@ ModelScore score_of(LossKind loss, const HoldoutSums& sums) {
 }
 
 bool loses_to_trivial(LossKind loss, const HoldoutSums& sums) {
-  constexpr std::uint64_t kSamplesMin = 100;
-  constexpr double kErrorFactor = 1.25, kMoreMistakes = 0.05;
   const Quality own = quality_of_board(loss, sums);
-  if (sums.samples < kSamplesMin || verdict_of(own) != Verdict::NoBetter) return false;
-  if (own.score.accuracy && own.trivial.accuracy)
-    return *own.score.accuracy + kMoreMistakes < *own.trivial.accuracy;
-  return own.score.mean_error && own.trivial.mean_error &&
-         *own.score.mean_error > kErrorFactor * *own.trivial.mean_error;
+  return verdict_of(own) == Verdict::NoBetter &&
+         is_clearly_worse(own.score, own.trivial, sums.samples);
 }
 
 HoldoutResult pool_holdouts(LossKind loss, std::span<const BoardHoldout* const> boards) {

@@ -131,7 +131,7 @@ TEST_CASE("classes and their confusions are summed over boards", "[coordinator][
   CHECK(classes[2].taken == 0);
 }
 
-TEST_CASE("a known class is lost below half its recall", "[coordinator][round]") {
+TEST_CASE("a known class is lost if its recall collapses", "[coordinator][round]") {
   BoardHoldouts boards{{"new", {10, {10, 10, 1, {10, 0, 0}, {10, 0, 0}, {}}}},
                        {"older", {29, {29, 10, 1, {20, 9, 0}, {10, 0, 0}, {}}}}};
   boards["new"].sums.recall_samples = {50, 20, 0};
@@ -141,10 +141,16 @@ TEST_CASE("a known class is lost below half its recall", "[coordinator][round]")
 
   using Classes = std::vector<ClassRecall>;
   const Classes earlier{{"clog", 0.8, {"shed"}}, {"hard", 0.2}, {"typo"}};
-  CHECK(lost_classes(earlier, Classes{{"clog", 0.4}}).empty());
-  CHECK(lost_classes(earlier, Classes{{"clog", 0.39}}) ==
-        "the class 'clog' of 'shed' fell from a recall of 80 % to 39 %");
-  CHECK(lost_classes(Classes{{"on"}, {"off"}}, Classes{{"off"}}) == "the class 'on' is absent");
+  const auto loss = [](const Classes& before, const Classes& now) {
+    std::string text;
+    for (const LostClass& one : lost_classes(before, now)) text += one.earlier.name + " " + one.how;
+    return text;
+  };
+  CHECK(loss(earlier, {{"clog", 0.2}}).empty());
+  CHECK(loss(earlier, {{"clog", 0.19}}) == "clog fell from a recall of 80 % to 19 %");
+  CHECK(loss({{"clog", 0.3}}, {{"clog", 0.1}}).empty());
+  CHECK(loss({{"clog", 0.3}}, {{"clog", 0.09}}) == "clog fell from a recall of 30 % to 9 %");
+  CHECK(loss({{"on"}, {"off"}}, {{"off"}}) == "on is absent");
 }
 
 TEST_CASE("models are compared by the boards that judged both", "[coordinator][round]") {
