@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <csignal>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -115,7 +114,6 @@ ExitCode record(const BrokerAddress& broker, const std::vector<std::string>& wor
     log_error_lines(lock.error().message);
     return ExitCode::State;
   }
-  std::signal(SIGXFSZ, SIG_IGN);  // A limit of the file size is an error like a full disk.
   Waker waker;
   const StopSignals signals(waker);
   ServiceManager manager;

@@ -22,7 +22,7 @@ std::atomic<bool> hung_up{false};
 static_assert(std::atomic<Waker*>::is_always_lock_free && std::atomic<int>::is_always_lock_free &&
               std::atomic<bool>::is_always_lock_free);
 
-constexpr std::array<int, 4> kHandledSignals{SIGINT, SIGTERM, SIGPIPE, SIGHUP};
+constexpr std::array<int, 5> kHandledSignals{SIGINT, SIGTERM, SIGPIPE, SIGXFSZ, SIGHUP};
 std::array<struct sigaction, kHandledSignals.size()> former_actions;
 
 extern "C" void signet_handle_stop(int signal) {
@@ -40,7 +40,7 @@ extern "C" void signet_handle_hangup(int /*signal*/) {
 using Handler = void (*)(int);
 
 Handler handler_of(int signal, Hangup hangup) {
-  if (signal == SIGPIPE) return SIG_IGN;
+  if (signal == SIGPIPE || signal == SIGXFSZ) return SIG_IGN;
   const bool reloads = signal == SIGHUP && hangup == Hangup::Reloads;
   return reloads ? signet_handle_hangup : signet_handle_stop;
 }

@@ -9,8 +9,8 @@ namespace signet {
 enum class Hangup { Ends, Reloads };
 
 /// While it exists, SIGINT, SIGTERM and, with Hangup::Ends, SIGHUP set a flag and wake the process;
-/// SIGPIPE is ignored, so that writing to a closed pipe is an ordinary error. A second SIGINT ends
-/// the process immediately with status 130. Only one object may exist at a time.
+/// a write to a closed pipe, or past the limit of a file's size, is an ordinary error. A second
+/// SIGINT ends the process immediately with status 130. Only one object may exist at a time.
 class StopSignals {
  public:
   /// `waker` must outlive the object.
