@@ -4,6 +4,7 @@
 
 #include "coordinator/daemon/model_server.hpp"
 #include "coordinator/round/round_status.hpp"
+#include "core/base/digest.hpp"
 #include "core/export/model_labels.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/files/files.hpp"
@@ -84,6 +85,13 @@ EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& mod
     if (run.good) earlier.failing.erase(run.job);
   }
   return earlier;
+}
+
+std::uint64_t settings_digest(const RunFolders& folders, std::uint64_t number) {
+  auto request = folders.request(number);
+  if (request) request->overrides = {};
+  const auto job = request ? sent_job(folders.folder(number), *request) : request.error();
+  return job ? digest(view_bytes(canonical_text(*job))) : 0;
 }
 
 Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,

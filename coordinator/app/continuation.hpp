@@ -24,6 +24,10 @@ struct EarlierRuns {
 };
 EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& models);
 
+/// Differs between two runs if the job has changed in between. Options such as --rounds do not
+/// count.
+std::uint64_t settings_digest(const RunFolders& folders, std::uint64_t number);
+
 /// Chooses the origin of the incoming run, logs it, and saves it there. Fails like
 /// write_file_atomically().
 Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,

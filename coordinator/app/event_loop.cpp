@@ -235,7 +235,10 @@ void EventLoop::perform(const CompleteRun& action) {
 }
 
 void EventLoop::perform(const BeginTraining& action) {
-  run_->machine->await_boards(action.wait, steady_now());
+  BoardWait wait = action.wait;
+  wait.usual_samples =
+      service_.models().deployments().usual_samples(run_->job.name, run_->settings);
+  run_->machine->await_boards(std::move(wait), steady_now());
   if (action.reconnects) reconnect_agents(run_->network->dimension());
   if (!ports_) return;
   source_.training_begins();
@@ -254,7 +257,7 @@ void EventLoop::perform(const TellRun& action) {
 }
 
 void EventLoop::perform(const SaveFailure& action) {
-  source_.save_failure(action.number, action.error);
+  source_.save_failure(action);
   if (code_ == ExitCode::Done) code_ = ExitCode::Configuration;
 }
 

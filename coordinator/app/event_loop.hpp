@@ -25,7 +25,7 @@ class RunSource {
   virtual void open(const OpenRun& action) = 0;
   /// The run has its complete job and its state file.
   virtual void training_begins() = 0;
-  virtual void save_failure(std::uint64_t number, const Error& error) = 0;
+  virtual void save_failure(const SaveFailure& failure) = 0;
   virtual void release() = 0;
   virtual Status offer(std::uint64_t number) = 0;
   virtual void save_unfinished(const std::vector<std::uint64_t>& numbers) = 0;

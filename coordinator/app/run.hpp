@@ -36,6 +36,7 @@ struct Run {
   std::optional<RunOrigin> origin;  // of a model to continue, until the sizes show whether it fits
   std::uint64_t continued = 0;      // the run of that model if it fits
   std::set<std::string> gathered_classes;  // with the sizes
+  std::uint64_t settings = 0;              // see settings_digest(); only under `serve`
   std::unique_ptr<Store> store;
   std::unique_ptr<RoundMachine> machine;
 

@@ -40,8 +40,9 @@ class SingleRun final : public RunSource {
   }
 
   /// Only errors about the sizes do not name their file.
-  void save_failure(std::uint64_t /*number*/, const Error& error) override {
-    log_error_lines((has_open_sizes(run_.job) ? run_.options.job_file + ": " : "") + error.message);
+  void save_failure(const SaveFailure& failure) override {
+    log_error_lines((has_open_sizes(run_.job) ? run_.options.job_file + ": " : "") +
+                    failure.error.message);
   }
 
   /// After `signet stop`, the next command may open the state file at once.

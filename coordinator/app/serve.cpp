@@ -52,7 +52,7 @@ class Server final : public RunSource {
 
   void open(const OpenRun& action) override;
   void training_begins() override { runs_.list(entry_of(*run_)); }
-  void save_failure(std::uint64_t number, const Error& error) override;
+  void save_failure(const SaveFailure& failure) override;
   void release() override { run_.reset(); }
   Status offer(std::uint64_t number) override {
     return offer_if_good(folders_, number, service_.models());
@@ -180,6 +180,7 @@ std::optional<Failure> Server::open_files(const OpenRun& action, std::uint16_t p
     number = *accepted;
     point_to(folders_.folder(number));
   }
+  run_->settings = settings_digest(folders_, number);
   if (auto failed = run_->network ? open_run(*run_, port) : std::nullopt; failed || !action.ordered)
     return failed;
   std::vector<std::uint64_t> unfinished = action.others;
@@ -214,10 +215,11 @@ void Server::not_opened(const OpenRun& action, std::uint64_t number, const Error
   loop_.life().refused();
 }
 
-void Server::save_failure(std::uint64_t number, const Error& error) {
-  const std::string why = with_original_path(error, *run_, request_).message;
-  log_error_lines(run_name(number) + " has failed: " + why);
-  if (auto saved = folders_.save_failure(number, why); !saved)
+void Server::save_failure(const SaveFailure& failure) {
+  const std::string why = with_original_path(failure.error, *run_, request_).message;
+  log_error_lines(run_name(failure.number) + " has failed: " + why);
+  note_failure(folders_, failure, run_->job, service_.models());
+  if (auto saved = folders_.save_failure(failure.number, why); !saved)
     log_warning("{}", saved.error().message);
 }
 
@@ -329,13 +331,13 @@ std::optional<std::string> Server::carry_out(const DeployRun& order) {
 }
 
 std::optional<std::string> Server::carry_out(const ForgetBoard& order) {
-  if (auto released = service_.models().release(order.name, order.job); !released)
-    return order_failed(released.error());
+  const auto released = service_.models().release(order.name, order.job);
+  if (!released) return order_failed(released.error());
   log_info("board {} is no longer awaited by {}", order.name,
            order.job.empty() ? "any job" : order.job);
   if (const auto& task = loop_.life().task(); task && (order.job.empty() || order.job == task->job))
     loop_.dispatch(BoardReleased{order.name});
-  return order_done();
+  return forgotten_answer(*released);
 }
 
 std::optional<Failure> open_service(Service& service, const RunFolders& folders) {

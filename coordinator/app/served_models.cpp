@@ -6,6 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "coordinator/app/continuation.hpp"
+#include "coordinator/daemon/calendar.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "coordinator/results/quality_watch.hpp"
 #include "coordinator/runs/run_offer.hpp"
@@ -21,51 +23,75 @@ namespace signet {
 
 namespace {
 
-/// Leaves out boards that were revoked or renamed since.
-RunAttendance attendance_of(const SavedRun& run, std::uint64_t number, const ModelServer& models) {
-  RunAttendance attendance{run.status.job, number, run.result.time, {}, classes_of(run)};
-  for (const AgentAnswer& agent : run.agents)
-    if (run.participants.contains(agent.name) && models.knows(agent.name))
-      attendance.boards[agent.name] = agent.dropped_out ? Attendance::Absent
-                                      : agent.odd       ? Attendance::Odd
-                                                        : Attendance::Present;
+FinishedRun finished_run(const Job& job, std::uint64_t number, std::int64_t time,
+                         const RunFolders& folders) {
+  const RoundSpec& round = job.round;
+  return {number,
+          time,
+          {},
+          round.offer_needs_all,
+          round.withhold_days,
+          round.retrain_share ? round.quorum : round.agents,
+          false,
+          settings_digest(folders, number)};
+}
+
+/// Leaves out boards that were revoked or renamed since. Fails like parse_job().
+Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
+                                    const RunFolders& folders, const ModelServer& models) {
+  const auto job = parse_job(run.result.settings, run.result.state_file);
+  if (!job) return job.error();
+  RunAttendance attendance{run.status.job, finished_run(*job, number, run.result.time, folders)};
+  attendance.run.classes = classes_of(run);
+  attendance.run.loss_has_risen = has_risen_unmeasured(run.status.quality);
+  for (const AgentAnswer& agent : run.agents) {
+    const bool is_in = run.participants.contains(agent.name);
+    if (!models.knows(agent.name) || (!is_in && agent.attendance.took_part())) continue;
+    // A forecast falls back on the trivial answer by itself.
+    attendance.boards[agent.name] = {agent.attendance, agent.odd,
+                                     agent.loses_to_trivial && !run.status.quality.is_of_network,
+                                     agent.samples, agent.slow_rows > 0};
+    if (is_in && run.status.round > 0 && agent.attendance.absence != Absence::Off)
+      attendance.joined.insert(agent.name);
+  }
   return attendance;
 }
 
 }  // namespace
 
+void note_failure(const RunFolders& folders, const SaveFailure& failure, const Job& job,
+                  ModelServer& models) {
+  if (failure.boards.empty()) return;
+  RunAttendance run{job.name, finished_run(job, failure.number, unix_time(), folders)};
+  for (const auto& [board, attendance] : failure.boards) run.boards[board] = {attendance};
+  models.add_run(run, false);
+}
+
 Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServer& models) {
   // The run may have been trained further since it was withheld.
   if (auto cleared = folders.save_withheld(number, ""); !cleared) return cleared;
   const auto run = folders.read(number);
-  if (!run) return run.error();
-  const RunAttendance attendance = attendance_of(*run, number, models);
+  const auto attendance = run ? attendance_in(*run, number, folders, models) : run.error();
+  if (!attendance) return attendance.error();
+  models.add_run(*attendance, false);
   if (!is_good_run(run->status)) {
     log_info(
         "the model of run {} is not offered to the boards, because the run did not finish with a "
         "useful model; the boards keep their current models",
         number);
-    if (run->status.round > 0) models.add_run(attendance, false);
     return {};
   }
-  const auto job = parse_job(run->result.settings, run->result.state_file);
-  if (!job) return job.error();
-  std::string why =
-      reason_to_withhold(attendance, job->round.offer_needs_all, models.deployments());
-  // Boards without held-out samples would take it unseen.
-  if (why.empty() && has_risen_unmeasured(run->status.quality))
-    why = "its training loss has risen; `signet deploy " + std::to_string(number) +
-          "` offers it anyway";
-  if (!why.empty()) {
-    log_warning("the model of run {} is withheld: {}", number, why);
-    models.add_run(attendance, false);
-    return folders.save_withheld(number, why);
-  }
+  if (const Deployments& known = models.deployments(); known.job(run->status.job) != nullptr)
+    if (const std::string why = withholding_of(known, run->status.job).text(); !why.empty()) {
+      log_warning("the model of run {} is withheld: {}; `signet status` has the remedy", number,
+                  why);
+      return folders.save_withheld(number, why);
+    }
   auto offer = offer_of(*run, folders.offered_file(number));
   if (!offer) return offer.error();
   offer->automatic = true;
   log_info("offering the model of run {} to all boards", number);
-  return models.offer(*std::move(offer), attendance);
+  return models.offer(*std::move(offer), *attendance);
 }
 
 Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models) {
@@ -93,25 +119,44 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
   if (const JobRecord* job = models.deployments().job(run->status.job);
       job != nullptr && job->good_run >= order.number && run->status.withheld.empty())
     return models.offer(*std::move(offer));
-  const Status offered = models.offer(*std::move(offer), attendance_of(*run, order.number, models));
+  const auto attendance = attendance_in(*run, order.number, folders, models);
+  const Status offered =
+      attendance ? models.offer(*std::move(offer), *attendance) : attendance.error();
   return offered ? folders.save_withheld(order.number, "") : offered;
 }
 
 void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, ModelServer& models) {
   const Deployments& deployments = models.deployments();
-  for (std::size_t i = runs.size(); i-- > 0;) {
-    const RunResult& run = runs[i];
+  std::map<std::string, std::uint64_t> good, last;
+  for (const RunResult& run : runs) {
+    const JobRecord* job = deployments.job(run.job);
+    const std::uint64_t number = folders.number_of(run);
+    if (number == 0 || (job != nullptr && job->last.number != 0)) continue;
     const auto is_of_run = [&run](const SavedOffer& one) {
       return one.offer.run == parse_run_id(run.run);
     };
-    if (deployments.job(run.job) != nullptr ||
-        (!run.good && std::ranges::none_of(deployments.record().offers, is_of_run)))
-      continue;
-    const std::uint64_t number = folders.number_of(run);
-    if (number == 0) continue;
-    if (const auto saved = folders.read(number))
-      models.add_run(attendance_of(*saved, number, models), true);
+    if (job != nullptr ? job->good_run == number
+                       : run.good || std::ranges::any_of(deployments.record().offers, is_of_run))
+      good[run.job] = number;
+    if (run.round > 0 && (run.state == RunStatus::Done || run.state == RunStatus::Failed))
+      last[run.job] = number;
   }
+  const auto add = [&](const std::string& name, std::uint64_t number, bool is_good) {
+    const auto saved = folders.read(number);
+    auto run = saved ? attendance_in(*saved, number, folders, models) : saved.error();
+    if (!run) return log_warning("run {} cannot be read: {}", number, run.error().message);
+    // The record knows which boards were forgotten or renamed since.
+    if (const JobRecord* job = deployments.job(name)) {
+      run->joined.clear();
+      if (is_good) run->run.classes = job->classes;
+      for (const auto& [board, known] : job->boards)
+        run->boards.try_emplace(board, BoardInRun{known.attendance, known.odd});
+    }
+    models.add_run(*run, is_good);
+  };
+  for (const auto& [name, number] : good) add(name, number, true);
+  for (const auto& [name, number] : last)
+    if (number > good[name]) add(name, number, false);
 }
 
 void delete_exported(const std::string& path, const std::string& run) {
@@ -140,7 +185,8 @@ std::vector<std::uint64_t> runs_to_delete(std::span<const RunResult> runs,
     const std::uint64_t number = folders.number_of(run);
     // The job of an unreadable run is not known, nor whether its model is in use.
     if (number == 0 || run.state == RunStatus::Unreadable || ++newer[run.job] <= keep) continue;
-    if (std::ranges::count(*unfinished, number) == 0 && !deployments.needs(parse_run_id(run.run)))
+    if (std::ranges::count(*unfinished, number) == 0 && !deployments.needs(parse_run_id(run.run)) &&
+        !deployments.is_last_of_a_board(run.job, number))
       old.push_back(number);
   }
   return old;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "coordinator/daemon/model_server.hpp"
+#include "coordinator/lifecycle/actions.hpp"
 #include "coordinator/runs/run_folders.hpp"
 
 namespace signet {
@@ -13,17 +14,21 @@ namespace signet {
 /// Offers the model of a finished run to all boards if is_good_run(), and logs it.
 Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServer& models);
 
+/// Records why the boards could not take part in a run that has failed without a state file.
+void note_failure(const RunFolders& folders, const SaveFailure& failure, const Job& job,
+                  ModelServer& models);
+
 /// Fails with Missing if there is no such run, model or board.
 Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models);
 
-/// Gives jobs without a record the boards of their last good run. Earlier releases kept no record.
+/// Fills the records of jobs from their last runs, where earlier releases kept less or none.
 void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, ModelServer& models);
 
 /// Deletes the models of `run` that were kept with a date beside the `export` path.
 void delete_exported(const std::string& path, const std::string& run);
 
 /// The numbered runs that are not among the newest `keep` of their job, and whose models no board
-/// needs. None if `keep` is 0.
+/// needs, or has helped to train as its last. None if `keep` is 0.
 std::vector<std::uint64_t> runs_to_delete(std::span<const RunResult> runs,
                                           const RunFolders& folders, std::size_t keep,
                                           const Deployments& deployments);

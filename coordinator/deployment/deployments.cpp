@@ -32,6 +32,17 @@ void count_declines(const std::vector<BoardModel>& models, BoardRecord& board) {
   board.declines = std::move(declines);
 }
 
+void note_attendance(const BoardInRun& now, std::int64_t time, JobBoard& board) {
+  board.attendance = now.attendance;
+  board.odd = now.odd;
+  board.has_slow_rows = now.has_slow_rows;
+  if (now.attendance.took_part()) {
+    board.absent_since = 0;
+  } else if (board.absent_since == 0) {
+    board.absent_since = time;
+  }
+}
+
 }  // namespace deployments_detail
 
 bool SavedOffer::is_for(const std::string& board) const {
@@ -99,16 +110,65 @@ bool Deployments::withdraw(const std::string& run_name) {
 }
 
 void Deployments::add_run(const RunAttendance& run, bool good) {
-  if (!good && job(run.job) == nullptr) return;
+  if (!good && run.joined.empty() && job(run.job) == nullptr) return;
   JobRecord& known =
       record_.jobs.try_emplace(run.job, JobRecord{.last_offer = record_.last_id}).first->second;
-  for (auto& [name, attendance] : known.boards) attendance = Attendance::Absent;
-  for (const auto& [name, attendance] : run.boards)
-    if (good || known.boards.contains(name)) known.boards[name] = attendance;
+  std::set<std::string> added;
+  if (good || known.good_run == 0)
+    for (const std::string& name : run.joined)
+      if (known.boards.try_emplace(name).second) added.insert(name);
+  // A run that is deployed later says nothing new about the boards.
+  const bool is_last = !good || run.run.number > known.last.number;
+  for (auto& [name, board] : known.boards) {
+    const auto found = run.boards.find(name);
+    const BoardInRun now = found != run.boards.end() ? found->second : BoardInRun{{Absence::Off}};
+    if (is_last || added.contains(name))
+      deployments_detail::note_attendance(now, run.run.time, board);
+    if (!good) continue;
+    board.loses_to_trivial = now.loses_to_trivial;
+    if (now.samples > 0 || known.settings != run.run.settings) board.samples = now.samples;
+    if (now.attendance.took_part()) board.helped = run.run.number;
+  }
+  if (is_last) known.last = run.run;
   if (!good) return;
-  known.good_run = run.number;
-  known.good_time = run.time;
-  known.classes = run.classes;
+  known.good_run = run.run.number;
+  known.good_time = run.run.time;
+  known.classes = run.run.classes;
+  known.settings = run.run.settings;
+}
+
+std::vector<std::string> Deployments::give_up_classes(const std::string& board,
+                                                      const std::string& job) {
+  std::vector<std::string> names;
+  for (auto& [name, known] : record_.jobs) {
+    if (!job.empty() && job != name) continue;
+    std::vector<ClassRecall> kept;
+    for (ClassRecall& one : known.classes.recalls) {
+      const bool was_its_own =
+          one.lists_all_boards() && std::erase(one.boards, board) > 0 && one.boards.empty();
+      was_its_own ? names.push_back(std::move(one.name)) : kept.push_back(std::move(one));
+    }
+    known.classes.recalls = std::move(kept);
+  }
+  return names;
+}
+
+void Deployments::accept_logs(const std::string& job) {
+  if (const auto known = record_.jobs.find(job); known != record_.jobs.end())
+    for (auto& [name, board] : known->second.boards)
+      if (board.attendance.absence == Absence::ShrunkenLog) {
+        board.attendance = {};
+        board.absent_since = 0;
+        board.samples = 0;
+      }
+}
+
+std::map<std::string, std::uint64_t> Deployments::usual_samples(const std::string& job,
+                                                                std::uint64_t settings) const {
+  std::map<std::string, std::uint64_t> samples;
+  if (const JobRecord* known = this->job(job); known != nullptr && known->settings == settings)
+    for (const auto& [name, board] : known->boards) samples[name] = board.samples;
+  return samples;
 }
 
 bool Deployments::release(const std::string& board, const std::string& job) {
@@ -177,6 +237,13 @@ std::vector<ModelOffer> Deployments::offers_for(const std::string& board) const 
 bool Deployments::needs(RunId run) const {
   return users(run) > 0 || std::ranges::any_of(record_.offers, [run](const SavedOffer& one) {
            return one.offer.run == run;
+         });
+}
+
+bool Deployments::is_last_of_a_board(const std::string& job, std::uint64_t number) const {
+  const JobRecord* known = this->job(job);
+  return known != nullptr && std::ranges::any_of(known->boards, [number](const auto& board) {
+           return board.second.helped == number;
          });
 }
 
@@ -250,8 +317,11 @@ void Deployments::rename(const std::string& from, const std::string& to) {
   drop_board(to);
   if (auto entry = record_.boards.extract(from)) record_.boards[to] = std::move(entry.mapped());
   for (SavedOffer& one : record_.offers) std::ranges::replace(one.boards, from, to);
-  for (auto& [name, known] : record_.jobs)
+  for (auto& [name, known] : record_.jobs) {
     if (auto entry = known.boards.extract(from)) known.boards[to] = entry.mapped();
+    for (KnownClasses* classes : {&known.classes, &known.last.classes})
+      for (ClassRecall& one : classes->recalls) std::ranges::replace(one.boards, from, to);
+  }
 }
 
 void Deployments::forget(const std::string& board) {

@@ -2,10 +2,12 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "coordinator/round/attendance.hpp"
 #include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/wire/model_messages.hpp"
 
@@ -41,11 +43,27 @@ struct BoardRecord {
   bool operator==(const BoardRecord&) const = default;
 };
 
-/// How a board did in the last finished run of a job. These numbers are saved.
-enum class Attendance : std::uint8_t {
-  Present = 0,
-  Odd = 1,  ///< its data were far from those of the others
-  Absent = 2,
+/// How a board did in a finished run.
+struct BoardInRun {
+  Attendance attendance = {};
+  bool odd = false;  ///< its data were far from those of the others
+  bool loses_to_trivial = false;
+  std::uint64_t samples = 0;   ///< 0: it has not joined, or does not tell
+  bool has_slow_rows = false;  ///< see DataSummary::slow_rows
+
+  bool operator==(const BoardInRun&) const = default;
+};
+
+/// One of a job's boards.
+struct JobBoard {
+  Attendance attendance = {};               ///< in the last finished run
+  bool odd = false, has_slow_rows = false;  ///< the same
+  std::int64_t absent_since = 0;  ///< the end of the first run in a row that it has missed; 0: none
+  bool loses_to_trivial = false;  ///< with the model of the last good run
+  std::uint64_t samples = 0;      ///< in the last good run that it has joined
+  std::uint64_t helped = 0;       ///< the last good run that it has taken part in
+
+  bool operator==(const JobBoard&) const = default;
 };
 
 /// The classes of an offered model; none unless it is a classifier.
@@ -56,24 +74,40 @@ struct KnownClasses {
   bool operator==(const KnownClasses&) const = default;
 };
 
-/// A job that has had a good run: one whose model was offered or deployed.
+/// A finished run, as far as the decision on its model needs it.
+struct FinishedRun {
+  std::uint64_t number = 0;
+  std::int64_t time = 0;  ///< its end, in seconds since 1970
+  KnownClasses classes = {};
+  bool needs_all = false;                    ///< see RoundSpec::offer_needs_all
+  std::optional<double> withhold_days = {};  ///< see RoundSpec
+  std::uint64_t boards_min = 0;              ///< with fewer boards, the job cannot train
+  bool loss_has_risen = false;               ///< in a run without evaluations
+  std::uint64_t settings = 0;                ///< a digest that shows whether the job has changed
+
+  bool operator==(const FinishedRun&) const = default;
+};
+
+/// A job that has finished a run. A run is good if its model was offered or deployed.
 struct JobRecord {
-  std::uint64_t good_run = 0;                     ///< the number of the last one
-  std::int64_t good_time = 0;                     ///< its end, in seconds since 1970
-  std::map<std::string, Attendance> boards = {};  ///< those that have taken part in a good run
-  KnownClasses classes = {};                      ///< of the last good run
-  std::uint64_t last_offer = 0;                   ///< no offer of this job had a larger id
+  std::uint64_t good_run = 0;  ///< the number of the last one; 0: none yet
+  std::int64_t good_time = 0;  ///< its end, in seconds since 1970
+  /// Those that have joined a good run; before the first one, any finished run.
+  std::map<std::string, JobBoard> boards = {};
+  KnownClasses classes = {};     ///< of the last good run
+  std::uint64_t last_offer = 0;  ///< no offer of this job had a larger id
+  std::uint64_t settings = 0;    ///< of the last good run
+  FinishedRun last = {};
 
   bool operator==(const JobRecord&) const = default;
 };
 
-/// A finished run with the boards that have taken part.
 struct RunAttendance {
   std::string job;
-  std::uint64_t number = 0;
-  std::int64_t time = 0;
-  std::map<std::string, Attendance> boards = {};
-  KnownClasses classes = {};
+  FinishedRun run = {};
+  std::map<std::string, BoardInRun> boards = {};  ///< others were off
+  /// Those whose data it has accepted, and that were not off.
+  std::set<std::string> joined = {};
 };
 
 /// All that has to be saved.
@@ -105,11 +139,19 @@ class Deployments {
   /// Returns false if the run has no offer.
   bool withdraw(const std::string& run_name);
 
-  /// The boards of a `good` run become boards of its job. No run removes any.
+  /// The boards that have joined become boards of the job, if the run is `good` or none was yet.
+  /// No run removes any.
   void add_run(const RunAttendance& run, bool good);
   /// Removes the board from a job, or with "" from all jobs. Returns false if it is in none.
   bool release(const std::string& board, const std::string& job);
-  /// Null before the job's first good run.
+  /// Stops guarding the classes that only this board is known to have, and returns their names.
+  std::vector<std::string> give_up_classes(const std::string& board, const std::string& job);
+  /// The logs that have shrunk count as normal from now on.
+  void accept_logs(const std::string& job);
+  /// See BoardWait::usual_samples. None if the last good run had other `settings`.
+  std::map<std::string, std::uint64_t> usual_samples(const std::string& job,
+                                                     std::uint64_t settings) const;
+  /// Null until a run of the job has finished.
   const JobRecord* job(const std::string& name) const;
 
   /// The boards of a job that have considered a later offer than any in this record, which must
@@ -128,6 +170,8 @@ class Deployments {
   std::vector<ModelOffer> offers_for(const std::string& board) const;
   /// True if the run's model is offered, or in use on a board.
   bool needs(RunId run) const;
+  /// True if it is the last good run that one of its job's boards has taken part in.
+  bool is_last_of_a_board(const std::string& job, std::uint64_t number) const;
 
   /// The boards that were heard at most two hours before the last one.
   std::vector<std::string> boards_heard_last() const;

@@ -2,14 +2,31 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "coordinator/deployment/deployments.hpp"
 
 namespace signet {
 
-/// What the model of `run` may have lost, with the remedies; "" if it can be offered. `needs_all`
-/// is RoundSpec::offer_needs_all.
-std::string reason_to_withhold(const RunAttendance& run, bool needs_all,
-                               const Deployments& deployments);
+/// What speaks against the model of a job's last run. It follows from the present record, and so
+/// from later calls of rename() and release().
+struct Withholding {
+  std::vector<std::string> absent = {};  ///< boards that it needs, and that took no part
+  std::vector<LostClass> lost = {};
+  std::vector<std::string> ahead = {};  ///< see Deployments::boards_ahead()
+  bool loss_has_risen = false;
+
+  bool holds() const {
+    return !absent.empty() || !lost.empty() || !ahead.empty() || loss_has_risen;
+  }
+  /// The cause in a few words, such as "it was trained without 'c'"; "" unless holds().
+  std::string text() const;
+};
+
+/// Needs a job that has finished a run.
+Withholding withholding_of(const Deployments& deployments, const std::string& job);
+
+/// "'a', 'b', 'c' and 4 more".
+std::string few_names(const std::vector<std::string>& names);
 
 }  // namespace signet

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "coordinator/round/admission/awaited_boards.hpp"
+#include "coordinator/round/attendance.hpp"
 #include "coordinator/round/events.hpp"
 
 namespace signet {
@@ -39,6 +41,7 @@ struct TellRun {
 struct SaveFailure {
   std::uint64_t number = 0;
   Error error;
+  std::map<std::string, Attendance> boards = {};  ///< those of the job, if the run has asked them
 };
 /// Free the run and its files.
 struct ReleaseRun {};

@@ -44,6 +44,8 @@ bool Lifecycle::receive(Instant now, const CoordinatorEvent& event) {
   } else if (const auto* gone = std::get_if<PeerGone>(&event)) {
     connections_.close(gone->peer);
     sender = connections_.sender(gone->peer, "");
+  } else if (const auto* garbage = std::get_if<PeerGarbage>(&event)) {
+    sender = connections_.sender(garbage->peer, "");
   } else if (const auto* revoked = std::get_if<AgentRevoked>(&event)) {
     connections_.forget(revoked->name);
     invited_.erase(revoked->name);
@@ -221,7 +223,11 @@ void Lifecycle::begin_training(bool reconnects) {
 }
 
 void Lifecycle::fail(Error error) {
-  add(SaveFailure{task_->number, std::move(error)});
+  SaveFailure failure{task_->number, std::move(error)};
+  for (const std::string& board : sizing_ ? sizing_->awaited().own() : std::set<std::string>())
+    failure.boards[board] =
+        is_present(board) ? Attendance() : attendance_of(sizing_->awaited(), board);
+  add(std::move(failure));
   add(ReleaseRun{});
   close(true, "");
 }

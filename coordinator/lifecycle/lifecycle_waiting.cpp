@@ -6,6 +6,7 @@
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 
@@ -19,12 +20,18 @@ constexpr Duration kReadingMax = std::chrono::hours(12);
 // or a short loss of the network must not cause that.
 constexpr Duration kStalledAwake = std::chrono::minutes(1);
 
+/// True if the board cannot help to close the open round. Other pauses end by themselves.
+bool is_stuck(const Member& member) {
+  return member.live && member.answered && !member.voted &&
+         (!member.paused || is_about_trainer(member.last_abstention));
+}
+
 }  // namespace
 
 BoardWait Lifecycle::board_wait() const {
   BoardWait wait{invited_, {}, {}, serving_};
   for (const auto& [name, job] : deployments_.record().jobs)
-    for (const auto& [board, attendance] : job.boards)
+    for (const auto& [board, known] : job.boards)
       (name == task_->job ? wait.own : wait.foreign).insert(board);
   return wait;
 }
@@ -40,28 +47,28 @@ bool Lifecycle::has_begun() const {
   return machine_ != nullptr && machine_->begun();
 }
 
-/// True for a retraining. One without a planned end outlasts any absence once it has begun.
+/// True once a run of the job has finished. One without a planned end outlasts any absence once it
+/// has begun.
 bool Lifecycle::is_limited() const {
   return deployments_.job(task_->job) != nullptr &&
          !(has_begun() && job_->rate.horizon == Horizon::Open);
 }
 
 bool Lifecycle::is_present(const std::string& board) const {
-  if (sizing_) return sizing_->boards().contains(board);
+  if (sizing_) return sizing_->boards().contains(board) && !awaited()->blocked().contains(board);
   const auto& members = machine_->roster().members();
   const auto member = members.find(board);
-  return member != members.end() && member->second.live;
+  return member != members.end() && member->second.live && !awaited()->blocked().contains(board) &&
+         !is_stuck(member->second);
 }
 
-/// A board that has abstained cannot help to close the open round.
 std::size_t Lifecycle::present() const {
-  if (sizing_) return sizing_->boards().size();
+  const std::size_t live = sizing_ ? sizing_->boards().size() : machine_->roster().live_count();
+  if (!has_begun()) return live - std::min(live, awaited()->blocked().size());
   const Roster& roster = machine_->roster();
-  if (roster.missing_count() > 0 || roster.answered_count() == 0) return roster.live_count();
-  const auto abstained = std::ranges::count_if(roster.participants(), [](const Member* member) {
-    return member->live && member->answered && !member->voted && !member->paused;
-  });
-  return roster.live_count() - static_cast<std::size_t>(abstained);
+  if (roster.missing_count() > 0 || roster.answered_count() == 0) return live;
+  return live - static_cast<std::size_t>(std::ranges::count_if(
+                    roster.participants(), [](const Member* member) { return is_stuck(*member); }));
 }
 
 std::size_t Lifecycle::needed() const {
@@ -69,7 +76,10 @@ std::size_t Lifecycle::needed() const {
 }
 
 bool Lifecycle::lacks_boards() const {
-  return awaited() != nullptr && (present() < needed() || !awaited()->absent().empty());
+  return awaited() != nullptr &&
+         (present() < needed() || !awaited()->absent().empty() ||
+          std::ranges::any_of(awaited()->blocked(),
+                              [this](const auto& one) { return awaited()->has(one.first); }));
 }
 
 std::optional<Duration> Lifecycle::wait_left() const {
@@ -133,20 +143,19 @@ void Lifecycle::end_wait() {
 }
 
 std::string Lifecycle::lack_text() const {
-  std::vector<std::string> missing;
-  std::string reasons;
+  std::map<std::string, std::vector<std::string>> by_reason;
   for (const std::string& board : board_wait().own) {
     if (is_present(board)) continue;
-    missing.push_back(board);
-    if (const auto failure = awaited()->failures().find(board);
-        failure != awaited()->failures().end() && reasons.empty())
-      reasons = " (" + board + ": " + failure->second + ")";
+    const auto [absence, detail] =
+        sizing_ ? attendance_of(*awaited(), board) : attendance_of(*machine_, board);
+    const bool is_told = absence == Absence::NoTrainer || absence == Absence::UnfitData;
+    by_reason[is_told ? std::string(absence_text(absence)) + " (" + detail + ")" : "missing"]
+        .push_back(board);
   }
-  const std::string text = "it needs " + counted(needed(), "board") + ", and had " +
-                           std::to_string(present()) + " at the end of round.wait_s";
-  if (missing.empty()) return text + "; add a board, or lower round.agents";
-  return text + "; missing: " + names_text(missing) + reasons +
-         ". If a board is gone for good, run `signet forget BOARD`";
+  std::string text = "it needs " + counted(needed(), "board") + ", and had " +
+                     std::to_string(present()) + " at the end of round.wait_s";
+  for (const auto& [reason, boards] : by_reason) text += "; " + reason + ": " + names_text(boards);
+  return by_reason.empty() ? text + "; add a board, or lower round.agents" : text;
 }
 
 void Lifecycle::give_up(std::string why) {

@@ -58,7 +58,11 @@ void Sizing::step(Instant now, const CoordinatorEvent& event, const std::string&
                   CoordinatorActions& actions) {
   out_.begin_step(now, actions);
   if (const auto* message = std::get_if<PeerMessage>(&event)) receive(now, *message, sender);
-  if (const auto* garbage = std::get_if<PeerGarbage>(&event)) out_.count_garbage(garbage->why);
+  if (const auto* garbage = std::get_if<PeerGarbage>(&event)) {
+    out_.count_garbage(garbage->why);
+    if (const auto board = boards_.find(sender); board != boards_.end() && !board->second)
+      awaited_.block(sender, kUnreadableHello);
+  }
   if (std::holds_alternative<PeerGone>(event) && boards_.contains(sender)) lose(sender);
   if (const auto* released = std::get_if<BoardReleased>(&event)) awaited_.release(released->name);
   if (const auto* revoked = std::get_if<AgentRevoked>(&event)) {

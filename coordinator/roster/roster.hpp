@@ -76,6 +76,7 @@ struct Member : Voter {
   std::optional<std::uint64_t> saved_samples;  ///< number in the state file; none if not saved
   std::array<std::uint64_t, 13> refusals{};    ///< number of refused messages by RefusalReason
   std::string last_abstention;
+  Abstention last_abstention_kind = Abstention::None;
   bool abstaining = false;            ///< its last answer was an abstention
   std::optional<float> heat_c, load;  ///< from its last heartbeat
   bool busy = false;                  ///< its last heartbeat reported a gradient or catching up
@@ -83,13 +84,14 @@ struct Member : Voter {
   std::uint64_t fetched = 0;          ///< successive updates that were not broadcast to it
   Instant last_answer{};              ///< time of its last vote or abstention
   RoundId quiet_from;                 ///< the round after it; 0 if there was none
-  std::uint64_t attended = 0;         ///< rounds in which it has voted or paused
+  std::uint64_t attended = 0;         ///< rounds in which it has voted, or rested after a vote
   RoundId attended_until;             ///< the round after the last of them
-  double lateness = 0;                ///< smoothed share of its votes that came too late
-  std::string last_failure;           ///< error with which it left, if it could not continue
-  bool declined = false;              ///< the job does not fit it, and it waits for another
-  std::string misfit;                 ///< why its data were last refused: "has other columns: ..."
-  std::string outlying;               ///< how its data differed from the others' when the run began
+  std::uint64_t overtaken = 0;  ///< rounds that closed before it answered, though it was connected
+  double lateness = 0;          ///< smoothed share of its votes that came too late
+  std::string last_failure;     ///< error with which it left, if it could not continue
+  bool declined = false;        ///< the job does not fit it, and it waits for another
+  std::string misfit;           ///< why its data were last refused: "has other columns: ..."
+  std::string outlying;         ///< how its data differed from the others' when the run began
   /// Its last evaluation of a model, on its held-out samples.
   struct Judged {
     RoundId round;

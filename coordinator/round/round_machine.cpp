@@ -119,6 +119,8 @@ void RoundMachine::on(Instant now, const PeerGarbage& event) {
   out_.count_garbage(event.why);
   Member* member = roster_.find(event.peer);
   if (member != nullptr) ++member->refusals[static_cast<std::size_t>(RefusalReason::Malformed)];
+  if (member != nullptr && !member->ready && phase_ == Phase::Gathering)
+    admission_.awaited().block(member->name, kUnreadableHello);
   if (member != nullptr) wait_no_longer(now, *member);
 }
 

@@ -95,6 +95,8 @@ class RoundMachine {
   bool is_start(RoundId done) const { return evaluations_.is_of_start(done.value); }
   /// Why such a run has stopped before its first round: its model does not fit the data. Else "".
   const std::string& misfit_of_start() const { return misfit_of_start_; }
+  /// Since this process started.
+  std::uint64_t rounds_closed() const { return rounds_closed_; }
   bool finished() const { return phase_ == Phase::Done; }
   /// True after the last round, also while the agents have yet to confirm the end.
   bool rounds_over() const { return phase_ == Phase::Finishing || finished(); }

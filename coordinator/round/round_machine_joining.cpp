@@ -128,7 +128,7 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUp
   // The agent requests the update for its last vote: the broadcast did not arrive.
   if (request.has_replica && member->votes > 0 && request.next_round == member->vote.round)
     member->asked_since_vote = true;
-  if (request.chunk == 0 && !request.has_replica && request.run == run_ &&
+  if (!request.continues_snapshot() && !request.has_replica && request.run == run_ &&
       !fetches_start(*member) && !std::exchange(member->differs, true) &&
       std::has_single_bit(++member->resyncs))
     out_.note_on_agent(AgentTopic::Snapshot, NoteLevel::Info,

@@ -39,7 +39,6 @@ RoundStatus RoundMachine::status(Instant now) const {
     status.expected = admission_.expected().count();
     status.expected_until = admission_.expected().until();
   }
-  status.paused = roster_.paused_count();
   if (now < held_until_) status.held_until = held_until_;
   status.heartbeat = job_.round.heartbeat;
   status.refused = out_.refused();

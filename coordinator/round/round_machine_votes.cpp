@@ -6,6 +6,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/text.hpp"
 #include "core/signs/carry.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 
@@ -101,7 +102,9 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
     member.delay += now - round_.last_answer;
   member.last_answer = round_.last_answer = now;
   member.quiet_from = RoundId{replica_.next_round().value + 1};
-  if (answer != Answer::Abstention &&
+  const bool rests = answer == Answer::Pause && is_slowed(vote.reason) && member.votes > 0 &&
+                     member.attended_until == replica_.next_round();
+  if ((answer == Answer::Vote || rests) &&
       std::exchange(member.attended_until, member.quiet_from) != member.quiet_from)
     ++member.attended;
   member.abstaining = answer != Answer::Vote;
@@ -112,6 +115,7 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
   if (answer != Answer::Vote) {
     member.vote.overflows = {};
     member.last_abstention = vote.reason;
+    member.last_abstention_kind = vote.abstention;
     if (!was_paused) count_abstention(member, vote);
     return;
   }

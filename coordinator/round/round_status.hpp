@@ -41,7 +41,6 @@ struct RoundStatus {
   Duration deadline_length{};
   std::size_t expected = 0;
   Instant expected_until = kNever;
-  std::size_t paused = 0;               ///< agents that have paused and may still vote
   Instant held_until = Instant::min();  ///< no round closes before, to limit disk writes
   Duration heartbeat{};
   std::optional<float> rate;         ///< of the last closed round

@@ -97,6 +97,7 @@ struct RoundSpec {
   std::optional<double> retrain_share =
       {};                        ///< of the job's boards, which suffices for a retraining
   bool offer_needs_all = false;  ///< a retraining without one of the job's boards is withheld
+  std::optional<double> withhold_days = {};  ///< the age of the last offer at which that ends
 
   bool operator==(const RoundSpec&) const = default;
 };

@@ -370,13 +370,20 @@ void add_round(Keys& keys) {
       {0, 86400, "s"}, [](auto& job) -> auto& { return job.round.rejoin; });
   wait(
       {.path = "round.wait_s",
-       .description = "How long a run of `signet-coordinator serve` waits for absent boards. A "
-                      "retraining then fails if too few boards are present (docs/runs.md).",
+       .description =
+           "How long a run of `signet-coordinator serve` waits for absent boards and trainers. A "
+           "retraining then fails if too few boards are present (docs/runs.md).",
        .example = "600",
        .default_text = "300",
        .omit_default = true},
       {1, 1e9, "s"}, [](auto& job) -> auto& { return job.round.wait; });
   keys.custom(retrain_share_key()).may_change = true;
+  wait(
+      {"round.withhold_days",
+       "With round.retrain_share = \"all\": once the last offered model is older than this, a run "
+       "of half of the job's boards is offered too. Without it, there is no limit.",
+       "7"},
+      {0, 100000, "days"}, [](auto& job) -> auto& { return job.round.withhold_days; });
 }
 
 void add_stop(Keys& keys) {

@@ -18,7 +18,7 @@ signet_add_tests(runs PROGRAM coordinator SOURCES runs/find_model_test.cpp runs/
 signet_add_tests(life PROGRAM round SOURCES lifecycle/sizing_test.cpp LINK signet::lifecycle)
 signet_add_tests(roster PROGRAM round SOURCES roster/roster_test.cpp LINK signet::round)
 signet_add_tests(round
-  SOURCES round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
+  SOURCES round/attendance_test.cpp round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
           round/ending_test.cpp round/expected_agents_test.cpp round/holdout_result_test.cpp
           round/early_end_test.cpp round/holdout_test.cpp round/identity_test.cpp
           round/joining_test.cpp round/one_port_test.cpp round/pausing_test.cpp round/restart_test.cpp round/smoothness_test.cpp

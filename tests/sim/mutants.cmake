@@ -301,7 +301,7 @@ signet_mutant(life-late-offer "a run counts as finished before its model is offe
   if (over) return add(OfferModel]] weeks)
 signet_mutant(life-fleet-shrinks "a job forgets the boards that missed a run"
   coordinator/deployment/deployments.cpp
-[[for (auto& [name, attendance] : known.boards) attendance = Attendance::Absent;]] [[known.boards.clear();]] weeks)
+[[std::set<std::string> added;]] [[std::set<std::string> added; known.boards.clear();]] weeks)
 signet_mutant(life-roll-back "a board gets an offer that is older than its model"
   coordinator/deployment/deployments.cpp
 [[model.offer > offer.offer.id]] [[false]] weeks)

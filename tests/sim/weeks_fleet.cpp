@@ -266,8 +266,8 @@ void Fleet::offer() {
   const std::uint64_t number = process_->number;
   const std::string& job = run().job.name;
   const std::int64_t time = now_.time_since_epoch() / seconds(1);
-  RunAttendance attendance{job, number, time};
-  for (const std::string& board : run().boards) attendance.boards[board] = Attendance::Present;
+  RunAttendance attendance{job, {number, time}, {}, run().boards};
+  for (const std::string& board : run().boards) attendance.boards[board] = {};
   if (process_->deployments.add(
           {{0, job, RunId{number}, std::to_string(number), number, 10}, "", "", {}, true}, time)) {
     process_->deployments.add_run(attendance, true);

@@ -79,8 +79,7 @@ TEST_CASE("a retraining waits for the job's boards, and then trains with half of
   }
   fleet.boards[1].switch_off(fleet.now());
   CHECK(fleet.train("pumps").why ==
-        "it needs 2 boards, and had 1 at the end of round.wait_s; missing: 'bob', 'cy'. If a board "
-        "is gone for good, run `signet forget BOARD`");
+        "it needs 2 boards, and had 1 at the end of round.wait_s; missing: 'bob', 'cy'");
   fleet.forget("bob");
   fleet.forget("cy");
   const RunRecord& alone = fleet.train("pumps");

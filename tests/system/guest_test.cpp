@@ -39,8 +39,8 @@ TEST_CASE("a board that gets too hot abstains, is seen to, and votes again when 
   cool.put_zone(0, "cpu-thermal", "90000");
   require_soon(scene, [&] { return agent(scene, 0).at("state") == "abstaining"; });
   require_soon(scene, [&] {
-    return status(scene).at("waiting") ==
-           "waiting for 1 more vote: the quorum is 1; paused: 2 agents";
+    return status(scene).at("waiting").get<std::string>().ends_with(
+           "the quorum is 1; paused: 2 agents (agent-0: too hot (90 C))");
   });
   const auto stands = status(scene).at("round").get<std::uint64_t>();
 

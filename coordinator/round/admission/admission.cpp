@@ -186,12 +186,13 @@ bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
   return true;
 }
 
-/// Until its trainer has connected, a board is like one that reads its data. It then sends another
-/// hello. Every agent's service listens for a trainer, so boards of other jobs are not awaited.
+/// A board sends another hello when its trainer has connected.
+/// Every agent's service listens for a trainer, so boards of other jobs are not awaited.
 bool Admission::lacks_trainer(const Member& member, const Hello& hello) {
   if (run_.phase != RunPhase::Gathering || external_parameters(run_.job.model) == 0 ||
       run_.job.privacy.enabled() || hello.data.samples > 0)
     return false;
+  awaited_.block(member.name, kNoTrainerYet);
   if (!awaited_.may_blame(member.name)) awaited_.remove(member.name);
   if (without_trainer_.size() < kAgentsMax && without_trainer_.insert(member.name).second)
     run_.out.note_on_agent(

@@ -12,7 +12,7 @@ namespace signet {
 
 Job without_coordinator_keys(Job job) {
   job.round.wait = RoundSpec().wait;
-  job.round.retrain_share.reset();
+  job.round.retrain_share = job.round.withhold_days = std::nullopt;
   job.round.offer_needs_all = job.stop.early = job.continues = false;
   return job;
 }
@@ -51,6 +51,8 @@ std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
   if (job_version < 6 && job.data.format != "csv" &&
       job.data.table.label_from != LabelSource::Column)
     return "data.label_from for photos or sounds";
+  if (job_version < 7 && std::ranges::count(job.data.series.known_rules, KnownRule::FileZone) > 0)
+    return "\"file_zone\" in data.known_rules";
   if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
   if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
   for (const DataKey& key : data_keys())

@@ -6,7 +6,7 @@
 
 namespace signet {
 
-/// Resets round.wait_s and round.retrain_share, which agents do not need and older ones refuse.
+/// Resets keys such as round.wait_s, which agents do not need and older ones refuse.
 Job without_coordinator_keys(Job job);
 
 /// The text of the job for agents: without keys that only the coordinator needs, and without keys

@@ -16,6 +16,7 @@ AwaitedBoards::AwaitedBoards(BoardWait wait, const RoundSpec& round, Instant now
       absent_(names_),
       own_(std::move(wait.own)),
       foreign_(std::move(wait.foreign)),
+      usual_samples_(std::move(wait.usual_samples)),
       absent_until_(wait.serving ? kNever : now + round.silence),
       serving_(wait.serving),
       patient_(wait.serving),
@@ -38,12 +39,32 @@ void AwaitedBoards::add(const std::string& name) {
   absent_.erase(name);
 }
 
+std::uint64_t AwaitedBoards::usual_samples(const std::string& name) const {
+  const auto found = usual_samples_.find(name);
+  return found == usual_samples_.end() ? 0 : found->second;
+}
+
+void AwaitedBoards::block(const std::string& name, const char* why) {
+  blocked_[name] = why;
+  if (!serving_ || patient_) return;
+  late_[name] = why;
+  remove(name);
+}
+
+std::set<std::string> AwaitedBoards::blocked_names() const {
+  std::set<std::string> names;
+  for (const auto& [name, why] : blocked_)
+    if (has(name)) names.insert(name);
+  return names;
+}
+
 void AwaitedBoards::remove(const std::string& name) {
   names_.erase(name);
   absent_.erase(name);
 }
 
 void AwaitedBoards::lose(const std::string& name) {
+  blocked_.erase(name);
   if (!patient_ || !own_.contains(name) || failures_.contains(name)) return remove(name);
   names_.insert(name);
   absent_.insert(name);
@@ -57,11 +78,13 @@ void AwaitedBoards::release(const std::string& name) {
 void AwaitedBoards::accept(const std::string& name) {
   remove(name);
   failures_.erase(name);
+  blocked_.erase(name);
   has_accepted_ = true;
 }
 
 bool AwaitedBoards::fail(Instant now, const std::string& name, const std::string& why) {
   remove(name);
+  blocked_.erase(name);
   if (!serving_) return true;
   // Without keys, anybody can invent names.
   if (failures_.size() >= kUnreadyMax || !failures_.try_emplace(name, why).second) return false;
@@ -72,6 +95,9 @@ bool AwaitedBoards::fail(Instant now, const std::string& name, const std::string
 void AwaitedBoards::rename(const std::string& from, const std::string& to) {
   for (std::set<std::string>* names : {&names_, &absent_, &own_, &foreign_})
     if (names->erase(from) > 0) names->insert(to);
+  for (auto* reasons : {&blocked_, &late_})
+    if (auto why = reasons->extract(from)) (*reasons)[to] = std::move(why.mapped());
+  if (const auto samples = usual_samples_.extract(from)) usual_samples_[to] = samples.mapped();
 }
 
 void AwaitedBoards::give_up(const std::set<std::string>& names, const char* why, RunOutbox& out) {
@@ -84,18 +110,25 @@ void AwaitedBoards::give_up(const std::set<std::string>& names, const char* why,
 void AwaitedBoards::end_wait(RunOutbox& out) {
   patient_ = false;
   give_up(absent_, "not connected within round.wait_s", out);
+  late_ = blocked_;
+  give_up(blocked_names(),
+          "not ready within round.wait_s; raise that key for a trainer that needs longer to start",
+          out);
 }
 
 void AwaitedBoards::update(Instant now, bool enough, RunOutbox& out) {
   if (now >= fails_at_) fails_at_ = kNever;
   if (now >= absent_until_) give_up(absent_, "not connected again within round.silence_s", out);
-  const bool waits_anyway = patient_ && !(own_.empty() && absent_.empty());
+  const bool waits_anyway =
+      patient_ && !(own_.empty() && absent_.empty() && blocked_names().empty());
   until_ = !enough || waits_anyway ? kNever : std::min(until_, now + round_.deadline_max);
-  if (now >= until_)
-    give_up(names_,
-            "data not ready in time, so the run uses the classes and normalisation of the other "
-            "boards; to wait longer, raise round.deadline_max_s",
-            out);
+  if (now < until_) return;
+  for (const std::string& name : names_)
+    if (!absent_.contains(name)) late_.try_emplace(name);
+  give_up(names_,
+          "data not ready in time, so the run uses the classes and normalisation of the other "
+          "boards; to wait longer, raise round.deadline_max_s",
+          out);
 }
 
 Instant AwaitedBoards::due() const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -13,16 +14,23 @@ namespace signet {
 /// Whom a run waits for.
 struct BoardWait {
   std::set<std::string> names = {};
-  std::set<std::string> own = {};      ///< the job's boards; none before its first good run
+  std::set<std::string> own = {};      ///< the job's boards; none before a run has finished
   std::set<std::string> foreign = {};  ///< the boards of other jobs
   bool serving = false;  ///< other runs may follow, so this one fails if no board can take part
+  /// The samples of the job's boards in the last good run that each has joined.
+  std::map<std::string, std::uint64_t> usual_samples = {};
 };
+
+/// Reasons for AwaitedBoards::block().
+inline constexpr const char* kNoTrainerYet = "no trainer is connected";
+inline constexpr const char* kUnreadableHello = "its messages cannot be read";
 
 /// The boards that a run waits for before it fixes its sizes, classes and normalisation, and those
 /// that cannot take part.
 ///
-/// When serving, absent boards are awaited until end_wait(); otherwise for round.silence_s. Once
-/// enough other boards are ready, a board gets round.deadline_max_s to read its data.
+/// When serving, absent and blocked boards are awaited until end_wait(); otherwise absent ones for
+/// round.silence_s. Once enough other boards are ready, a board gets round.deadline_max_s to read
+/// its data.
 class AwaitedBoards {
  public:
   AwaitedBoards(BoardWait wait, const RoundSpec& round, Instant now);
@@ -30,6 +38,8 @@ class AwaitedBoards {
   bool has(const std::string& name) const { return names_.contains(name); }
   /// The board is connected, and reads its data.
   void add(const std::string& name);
+  /// The board is connected, but will not become ready by itself. accept() or lose() ends that.
+  void block(const std::string& name, const char* why);
   /// The board is not waited for any more.
   void remove(const std::string& name);
   /// The board has left or is silent. One of the job's boards is awaited again.
@@ -40,7 +50,7 @@ class AwaitedBoards {
   /// The job does not fit the board. Returns false if that was known.
   bool fail(Instant now, const std::string& name, const std::string& why);
   void rename(const std::string& from, const std::string& to);
-  /// Gives up the absent boards.
+  /// Gives up the absent and the blocked boards.
   void end_wait(RunOutbox& out);
   /// Gives up the boards whose time is over. `enough`: the run could begin without them.
   void update(Instant now, bool enough, RunOutbox& out);
@@ -50,6 +60,18 @@ class AwaitedBoards {
   const std::set<std::string>& names() const { return names_; }
   /// Those of names() that are not connected.
   const std::set<std::string>& absent() const { return absent_; }
+  /// The reason of each blocked board, also if it is not awaited any more.
+  const std::map<std::string, std::string>& blocked() const { return blocked_; }
+  /// The connected boards that the run has stopped waiting for, with the reason of block(), or ""
+  /// if they were reading their data.
+  const std::map<std::string, std::string>& late() const { return late_; }
+  /// See BoardWait; 0 if they are not known.
+  std::uint64_t usual_samples(const std::string& name) const;
+  const RoundSpec& round() const { return round_; }
+  /// True if the board belongs to another job, and not to this one.
+  bool is_foreign(const std::string& name) const {
+    return foreign_.contains(name) && !own_.contains(name);
+  }
   /// The job's boards.
   const std::set<std::string>& own() const { return own_; }
   /// The number of boards without which the run cannot begin.
@@ -64,15 +86,17 @@ class AwaitedBoards {
   std::optional<std::string> failure() const;
 
  private:
+  std::set<std::string> blocked_names() const;
   void give_up(const std::set<std::string>& names, const char* why, RunOutbox& out);
 
   RoundSpec round_;
   std::set<std::string> names_, absent_, own_, foreign_;
+  std::map<std::string, std::uint64_t> usual_samples_;
   Instant absent_until_, until_ = kNever;
   bool serving_;
   bool patient_;  // end_wait() is yet to come
   bool has_accepted_ = false;
-  std::map<std::string, std::string> failures_;
+  std::map<std::string, std::string> failures_, blocked_, late_;
   Duration failure_delay_{};
   Instant fails_at_ = kNever;  // kNever after that time
 };

@@ -113,6 +113,15 @@ TEST_CASE("older agents are refused for logarithms", "[coordinator][round]") {
   CHECK(setting_unknown_to(kJobVersion, job).empty());
 }
 
+TEST_CASE("older agents are refused for the zone of a file", "[coordinator][round]") {
+  Job job;
+  job.data.series.known_rules = {KnownRule::SummerTime};
+  CHECK(setting_unknown_to(6, job).empty());
+  job.data.series.known_rules = {KnownRule::FileZone};
+  CHECK(setting_unknown_to(6, job) == "\"file_zone\" in data.known_rules");
+  CHECK(setting_unknown_to(kJobVersion, job).empty());
+}
+
 TEST_CASE("older agents resample only forecasts", "[coordinator][round]") {
   Job job;
   job.data.table.resamples = true;

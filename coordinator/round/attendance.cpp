@@ -1,0 +1,114 @@
+#include "coordinator/round/attendance.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "coordinator/round/round_machine.hpp"
+#include "core/base/text.hpp"
+#include "core/wire/reasons.hpp"
+
+namespace signet {
+namespace attendance_detail {
+
+constexpr std::uint64_t kMissedMin = 10, kEndOneIn = 10, kShrunkenOneIn = 10;
+
+/// A trainer's failure, or else `other`.
+Attendance because_of(const std::string& reason, Absence other) {
+  return {is_about_trainer(reason) ? Absence::NoTrainer : other, reason};
+}
+
+std::string setting(const char* key, Duration time) {
+  return std::string(key) + " = " + std::to_string(std::llround(std::ceil(seconds(time))));
+}
+
+std::string longer_deadline_max(const RoundSpec& round) {
+  return setting("round.deadline_max_s", 5 * round.deadline_max);
+}
+
+/// A round closes as soon as all boards have answered, so a long deadline costs no time.
+std::string longer_deadline(const RoundSpec& round) {
+  if (2 * round.deadline_min <= round.deadline_max)
+    return "round.deadline_min_s = " +
+           std::to_string(std::max(1LL, std::llround(std::floor(seconds(round.deadline_max)))));
+  return setting("round.deadline_min_s", 5 * round.deadline_max) + " and " +
+         longer_deadline_max(round);
+}
+
+/// The rounds whose lack counts against the board: those at the end, or else all; 0 if it has
+/// missed only a few.
+std::uint64_t rounds_lacked(const Member& member, std::uint64_t all, std::uint64_t seen) {
+  const std::uint64_t many = std::max(kMissedMin, all / kEndOneIn);
+  const std::uint64_t missed = seen - std::min(seen, member.attended);
+  if (member.attended == 0 || missed >= std::max(many, all / 2)) return missed;
+  const std::uint64_t at_end = std::min(seen, all - std::min(all, member.attended_until.value));
+  return at_end >= many ? at_end : 0;
+}
+
+Attendance of_voter(const Member& member, const RoundMachine& machine) {
+  // It has not come back after a restart of the coordinator.
+  if (member.peer.empty())
+    return {machine.replica().next_round().value >= kMissedMin ? Absence::Off : Absence::None};
+  const std::uint64_t all = machine.replica().next_round().value;
+  const std::string why = printable(member.last_abstention);
+  // The run was given up in a round that waited for this trainer.
+  if (member.paused && all < machine.job().stop.rounds &&
+      machine.roster().voted_count() < machine.job().round.quorum && is_about_trainer(why))
+    return {Absence::NoTrainer, why};
+  const std::uint64_t lacked = rounds_lacked(member, all, machine.rounds_closed());
+  if (lacked == 0) return {};
+  if (2 * member.abstentions >= lacked && !is_slowed(why))
+    return because_of(why, member.last_abstention_kind == Abstention::Paused ? Absence::Paused
+                                                                             : Absence::UnfitData);
+  const bool is_gone = member.lost || member.goodbyes > 0 || (member.live && member.disconnected);
+  if (is_gone || 2 * (member.overtaken + member.abstentions) < lacked) return {Absence::Off};
+  return {Absence::TooSlow, longer_deadline(machine.job().round)};
+}
+
+}  // namespace attendance_detail
+
+Attendance attendance_of(const AwaitedBoards& awaited, const std::string& board) {
+  using namespace attendance_detail;
+  for (const auto* reasons : {&awaited.failures(), &awaited.blocked(), &awaited.late()})
+    if (const auto why = reasons->find(board); why != reasons->end())
+      return why->second.empty()
+                 ? Attendance{Absence::TooSlow, longer_deadline_max(awaited.round())}
+                 : because_of(why->second, Absence::UnfitData);
+  return {Absence::Off};
+}
+
+Attendance attendance_of(const RoundMachine& machine, const std::string& board) {
+  using namespace attendance_detail;
+  const AwaitedBoards& awaited = machine.awaited_boards();
+  const auto found = machine.roster().members().find(board);
+  if (found == machine.roster().members().end()) return attendance_of(awaited, board);
+  const Member& member = found->second;
+  const std::uint64_t samples = member.data.samples, usual = awaited.usual_samples(board);
+  if (samples > 0 && samples * kShrunkenOneIn < usual)
+    return {Absence::ShrunkenLog,
+            counted(samples, "sample") + " instead of " + std::to_string(usual)};
+  const bool is_in = member.known && member.misfit.empty();
+  Attendance voter = is_in && machine.begun()
+                         ? of_voter(member, machine)
+                         : Attendance{member.ready ? Absence::None : Absence::Off};
+  if (voter.took_part()) return voter;
+  if (!member.misfit.empty()) return {Absence::UnfitData, "it " + member.misfit};
+  if (!member.last_failure.empty())
+    return because_of(printable(member.last_failure), Absence::UnfitData);
+  // A board that became ready late has missed its rounds for the same reason.
+  return voter.absence == Absence::Off ? attendance_of(awaited, board) : voter;
+}
+
+const char* absence_text(Absence absence) {
+  switch (absence) {
+    case Absence::None: break;
+    case Absence::Off: return "off";
+    case Absence::Paused: return "paused";
+    case Absence::TooSlow: return "too slow";
+    case Absence::NoTrainer: return "no trainer";
+    case Absence::UnfitData: return "unfit data";
+    case Absence::ShrunkenLog: return "a shrunken log";
+  }
+  return "";
+}
+
+}  // namespace signet

@@ -1,0 +1,44 @@
+// Whether a board has taken part in a run. Withholding, health and messages all ask here.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace signet {
+
+class AwaitedBoards;
+class RoundMachine;
+
+/// Why a board has not taken part in a run. These numbers are saved.
+enum class Absence : std::uint8_t {
+  None = 0,
+  Off = 1,  ///< for all of the run, or for much of it
+  Paused = 2,
+  TooSlow = 3,
+  NoTrainer = 4,
+  UnfitData = 5,
+  ShrunkenLog = 6,
+};
+
+struct Attendance {
+  Absence absence = Absence::None;
+  /// The board's own reason. For TooSlow, the settings with which a run would wait for the board.
+  std::string detail = {};
+
+  bool took_part() const { return absence == Absence::None; }
+  bool operator==(const Attendance&) const = default;
+};
+
+/// A board has taken part if its log has not shrunk to a tenth, and if it has voted in more than
+/// half of the rounds and in their last tenth. It may miss nine rounds of a short run, but not all.
+/// A slowed board counts as voting while it rests. In a run that has not begun, being ready is
+/// enough. Only the rounds since this process started are known.
+Attendance attendance_of(const RoundMachine& machine, const std::string& board);
+
+/// The same for a board that has not become ready.
+Attendance attendance_of(const AwaitedBoards& awaited, const std::string& board);
+
+/// Such as "paused" or "no trainer".
+const char* absence_text(Absence absence);
+
+}  // namespace signet

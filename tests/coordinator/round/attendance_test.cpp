@@ -1,0 +1,101 @@
+#include "coordinator/round/attendance.hpp"
+
+#include <functional>
+
+#include "tests/coordinator/round/round_fixture.hpp"
+
+namespace signet::attendance_test {
+
+using test::RoundFixture;
+
+constexpr int kRounds = 200;
+
+Job job_of(int rounds) {
+  Job job = test::round_job(2);
+  job.stop.rounds = static_cast<std::uint64_t>(rounds);
+  job.round.silence = std::chrono::hours(24);
+  return job;
+}
+
+/// Ada votes in each round. `play` acts for Bob, and the round closes without him if necessary.
+Attendance of_bob(const std::function<void(RoundFixture&, int)>& play, int rounds = kRounds) {
+  RoundFixture fixture(job_of(rounds));
+  fixture.join_all({"ada", "bob"});
+  for (int round = 0; round < rounds; ++round) {
+    play(fixture, round);
+    fixture.vote("ada");
+    if (std::cmp_equal(fixture.open().value, round)) fixture.pass(fixture.job().round.deadline_max);
+  }
+  CHECK(attendance_of(fixture.machine(), "ada").took_part());
+  return attendance_of(fixture.machine(), "bob");
+}
+
+Attendance with_pause(int from, int to, const std::string& why = "too hot (82 C)",
+                      int rounds = kRounds) {
+  return of_bob(
+      [&](RoundFixture& f, int round) {
+        round >= from&& round < to ? f.pause("bob", why) : f.vote("bob");
+      },
+      rounds);
+}
+
+TEST_CASE("a board takes part if it pauses briefly, but not for half of a run or its end",
+          "[coordinator][round]") {
+  const Attendance paused{Absence::Paused, "too hot (82 C)"};
+  CHECK(with_pause(20, 119).took_part());
+  CHECK(with_pause(20, 120) == paused);
+  CHECK(with_pause(181, kRounds).took_part());
+  CHECK(with_pause(180, kRounds) == paused);
+  CHECK(with_pause(1, 3, "too hot (82 C)", 3).took_part());
+  CHECK(with_pause(0, 3, "too hot (82 C)", 3) == paused);
+}
+
+TEST_CASE("a slowed board takes part, unless it only rests", "[coordinator][round]") {
+  CHECK(of_bob([](RoundFixture& f, int round) {
+          round % 30 == 0 ? f.vote("bob") : f.pause("bob", "slowed: under-voltage");
+        }).took_part());
+  CHECK(with_pause(0, kRounds, "slowed: under-voltage").absence == Absence::TooSlow);
+}
+
+TEST_CASE("a board that has not taken part has the reason for that", "[coordinator][round]") {
+  CHECK(with_pause(0, kRounds, "the trainer closed the connection").absence == Absence::NoTrainer);
+  CHECK(of_bob([](RoundFixture& f, int /*round*/) { f.abstain("bob"); }) ==
+        Attendance{Absence::UnfitData, "loss is NaN"});
+  CHECK(of_bob([](RoundFixture& f, int /*round*/) { f.beat("bob"); }) ==
+        Attendance{Absence::TooSlow, "round.deadline_min_s = 20"});
+  CHECK(of_bob([](RoundFixture& f, int round) {
+          round < 50 ? f.vote("bob")
+                     : f.tell(RoundFixture::peer_of("bob"), test::leaving("stopped"));
+        }) == Attendance{Absence::Off});
+}
+
+TEST_CASE("a log has shrunk if it has under a tenth of its usual samples", "[coordinator][round]") {
+  RoundFixture fixture(job_of(kRounds));
+  fixture.machine().await_boards({.usual_samples = {{"ada", 100}, {"bob", 101}}}, fixture.now);
+  fixture.join_all({"ada", "bob"});
+  CHECK(attendance_of(fixture.machine(), "ada").took_part());
+  CHECK(attendance_of(fixture.machine(), "bob") ==
+        Attendance{Absence::ShrunkenLog, "10 samples instead of 101"});
+  CHECK(attendance_of(fixture.machine(), "cid") == Attendance{Absence::Off});
+}
+
+TEST_CASE("round.wait_s ends the wait for a board whose messages cannot be read",
+          "[coordinator][round]") {
+  RoundFixture fixture(job_of(kRounds));
+  const std::set<std::string> names{"ada", "bob", "cid", "dan"};
+  fixture.machine().await_boards({names, names, {}, true}, fixture.now);
+  for (const char* name : {"cid", "dan"})
+    fixture.tell(RoundFixture::peer_of(name), RoundFixture::hello_of(name, false));
+  fixture.step(PeerGarbage{RoundFixture::peer_of("cid"), "invalid"});
+  fixture.join_all({"ada", "bob"});
+  fixture.step(WaitOver{});
+  CHECK(fixture.machine().awaited_boards().names() == std::set<std::string>{"dan"});
+  fixture.pass(fixture.job().round.deadline_max);
+  CHECK(fixture.machine().begun());
+  CHECK(attendance_of(fixture.machine(), "cid") ==
+        Attendance{Absence::UnfitData, kUnreadableHello});
+  CHECK(attendance_of(fixture.machine(), "dan") ==
+        Attendance{Absence::TooSlow, "round.deadline_max_s = 100"});
+}
+
+}  // namespace signet::attendance_test
