@@ -61,7 +61,7 @@ TableRow row_of(const BoardModelsAnswer& board, const ModelAnswer& model) {
           board.name,
           run.empty() ? "-" : run,
           date_text(model.since.value_or(0)),
-          result_text(model.score),
+          result_text(model.score) + (model.loses_to_trivial ? " (worse than trivial)" : ""),
           live_text(model),
           state_text(model),
           contact_text(board)};
@@ -89,7 +89,10 @@ std::string models_table(std::span<const BoardModelsAnswer> boards) {
   bool has_live_errors = false;
   for (const BoardModelsAnswer& board : boards) {
     if (board.models.empty()) rows.push_back(row_of(board, ModelAnswer()));
+    const bool has_own_job = std::ranges::any_of(
+        board.models, [](const ModelAnswer& one) { return one.state != ModelState::OtherData; });
     for (const ModelAnswer& model : board.models) {
+      if (has_own_job && model.state == ModelState::OtherData) continue;
       rows.push_back(row_of(board, model));
       has_live_errors = has_live_errors || model.live_error;
       if (model.left_out_percent > 0) reasons += left_out_line(board, model);
@@ -118,18 +121,14 @@ std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::
       {ModelState::Private, "received by"},
       {ModelState::OlderAgent, "not offered to the older agents of"}};
   std::map<std::string, std::vector<std::string>> names;
-  std::string left_out;
   for (const BoardModelsAnswer& board : boards)
     for (const ModelAnswer& model : board.models)
-      if (model.offered == id && labels.contains(model.state)) {
+      if (model.offered == id && labels.contains(model.state))
         names[labels.at(model.state)].push_back(board.name);
-        if (model.left_out_percent > 0)
-          left_out += board_models_detail::left_out_line(board, model);
-      }
   std::string text;
   for (const auto& [label, of_label] : names)
     text += fmt::format("its model is {} {}\n", label, names_text(of_label));
-  return text + left_out;
+  return text;
 }
 
 }  // namespace signet

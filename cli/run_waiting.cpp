@@ -11,10 +11,13 @@
 #include "cli/board_models.hpp"
 #include "cli/runs_tables.hpp"
 #include "cli/watch_tables.hpp"
+#include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/terminal.hpp"
 
 namespace signet {
 namespace run_waiting_detail {
@@ -35,15 +38,32 @@ class Pause {
   Duration length_ = kLookFirst;
 };
 
-/// Logs why a run makes no progress: after a few seconds, and then when the reason changes.
+std::string progress_text(const StatusAnswer& status) {
+  const std::string run = "run " + status.id + ": ";
+  if (status.round == 0) return run + (status.waiting.empty() ? "starting" : status.waiting);
+  return run + fmt::format("round {} of {}", status.round, status.rounds) +
+         (status.train_loss ? ", loss " + human_loss(*status.train_loss) : "") + ", " +
+         counted(status.agents_ready, "board");
+}
+
+/// Shows the progress on a terminal. Logs why a run makes none: after a few seconds, and then when
+/// the reason changes.
 class WaitReport {
  public:
+  explicit WaitReport(bool shows_progress)
+      : progress_(shows_progress ? Progress::Line : Progress::None) {}
+  ~WaitReport() { progress_.clear(); }
+  WaitReport(const WaitReport&) = delete;
+  WaitReport& operator=(const WaitReport&) = delete;
+
   void look_at(const StatusAnswer& status) {
     const Instant now = steady_now();
+    progress_.show_waiting(now, progress_text(status));
     if (std::exchange(round_, status.round) != status.round) due_ = now + kFirstAfter;
     if (now < due_ || status.waiting.empty() || status.waiting == logged_) return;
     logged_ = status.waiting;
     due_ = now + kAgainAfter;
+    progress_.clear();
     log_info("run {}: {}", status.id, logged_);
   }
 
@@ -51,6 +71,7 @@ class WaitReport {
   static constexpr Duration kFirstAfter = std::chrono::seconds(5),
                             kAgainAfter = std::chrono::minutes(1);
 
+  ProgressDisplay progress_;
   Instant due_ = steady_now() + kFirstAfter;
   std::uint64_t round_ = 0;
   std::string logged_;
@@ -82,7 +103,7 @@ Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, cons
 
 Result<EndedRun> await_end(const Asked& asked, const std::string& id) {
   Pause pause;
-  WaitReport report;
+  WaitReport report(!asked.json && stdout_is_terminal());
   auto coordinator = connect_to(asked);
   for (Instant answered = steady_now();; pause()) {
     auto ended = coordinator ? look_at(*coordinator, id, report) : coordinator.error();
@@ -125,13 +146,17 @@ std::string await_boards(const Asked& asked, const std::string& id) {
 std::string closing_lines(const Asked& asked, const RunResult& run) {
   std::string text;
   for (const std::string& line : run.warnings) text += "warning: " + line + "\n";
-  for (const std::string& line : run.slow_boards) text += line + "\n";
+  if (run.withheld.empty())
+    for (const std::string& line : run.slow_boards) text += line + "\n";
   const auto coordinator = connect_to(asked);
   const auto status =
       coordinator ? coordinator->ask(status_question(), read_status) : coordinator.error();
-  if (!status) return text;
-  const auto job = std::ranges::find(status->jobs, run.job, &JobHealth::name);
-  return job == status->jobs.end() ? text : text + health_line(*job) + "\n";
+  const std::vector<JobHealth> jobs = status ? status->jobs : std::vector<JobHealth>();
+  const auto job = std::ranges::find(jobs, run.job, &JobHealth::name);
+  if (job == jobs.end()) return run.withheld.empty() ? text : text + run.withheld + "\n";
+  text += health_line(*job) + "\n";
+  for (const std::string& line : remedy_lines(*job)) text += line + "\n";
+  return text;
 }
 
 ExitCode code_of(const EndedRun& run) {
@@ -150,7 +175,7 @@ std::string ending_text(const EndedRun& ended) {
   const std::string result =
       run.score.known() ? ": " + result_text(run) + (run.is_of_network ? " (network alone)" : "")
                         : "";
-  if (!run.withheld.empty()) return "is done, but its model is withheld: " + run.withheld;
+  if (!run.withheld.empty()) return "is done, but its model is withheld";
   if (run.good) return "is done" + result;
   return "is done, but its model is not clearly better than the trivial answer" + result +
          " against " + score_figure(run.trivial, run.targets);

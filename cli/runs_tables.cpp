@@ -48,6 +48,7 @@ std::string network_line(std::span<const RunResult> runs) {
 }
 
 std::string state_text(const RunResult& run) {
+  if (!run.withheld.empty()) return "withheld";
   return run.state == RunStatus::Collecting ? "running" : to_string(run.state);
 }
 
@@ -154,6 +155,8 @@ std::string comparison_table(std::span<const RunResult> runs) {
       classes.set(one.name, i, score_text({one.accuracy}, {}));
     detail::add_settings(runs[i], i, settings);
     models += detail::verdict_line(runs[i]);
+    if (!runs[i].withheld.empty())
+      models += "run " + runs[i].id + " was withheld: " + runs[i].withheld + "\n";
     if (!runs[i].model.empty())
       models += "model of run " + runs[i].id + ": " + detail::model_of(runs[i]) + "\n";
   }

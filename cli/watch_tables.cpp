@@ -14,6 +14,7 @@
 #include "coordinator/control/run_list.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
+#include "core/platform/process/environment.hpp"
 #include "core/vote/data_likeness.hpp"
 
 namespace signet {
@@ -41,7 +42,8 @@ std::string shown_ratio(const std::optional<double>& ratio) {
 std::string shown_state(const StatusAnswer& s) {
   const std::string state = to_string(s.state);
   if (!is_open(s.state))
-    return state + (s.ended.empty() || s.ended == state ? "" : ": " + s.ended) +
+    return state + (s.withheld.empty() ? "" : ", but withheld") +
+           (s.ended.empty() || s.ended == state ? "" : ": " + s.ended) +
            (s.serving ? " (the coordinator is idle)" : " (no coordinator is running)");
   if (!s.ended.empty()) return state + ": " + s.ended;
   return s.state == RunStatus::Waiting ? "waiting for agents" : state;
@@ -141,7 +143,10 @@ std::string privacy_row(const StatusAnswer& s) {
 
 std::string fleet_rows(const StatusAnswer& s) {
   std::string text;
-  for (const JobHealth& job : s.jobs) text += table_row("health", health_line(job));
+  for (const JobHealth& job : s.jobs) {
+    text += table_row("health", health_line(job));
+    for (const std::string& line : remedy_lines(job)) text += table_row("remedy", line);
+  }
   for (const std::string& board : s.unknown_boards)
     text += table_row("unknown board", board + " is refused; if it is yours, it needs a new token");
   return text.empty() ? text : text + "\n";
@@ -157,9 +162,9 @@ std::string idle_table(const StatusAnswer& s) {
 
 using Row = TableRow;
 
-/// The boards of a private job do not send it.
+/// The boards of a private job, or of another job, do not send it.
 std::string shown_samples(const AgentAnswer& a) {
-  return a.epsilon_spent ? "-" : std::to_string(a.samples);
+  return a.epsilon_spent || a.samples == 0 ? "-" : std::to_string(a.samples);
 }
 
 /// Results of the model on held-out samples.
@@ -211,6 +216,19 @@ std::string health_line(const JobHealth& job) {
   return job.name + (job.healthy ? ": " : " needs attention: ") + job.text;
 }
 
+std::vector<std::string> remedy_lines(const JobHealth& job) {
+  const char* sudo = environment_variable("SUDO_USER").empty() ? "" : "sudo ";
+  std::vector<std::string> lines;
+  for (const JobProblem& one : job.problems)
+    if (!one.remedy.empty())
+      lines.push_back(one.command.empty()
+                          ? one.remedy
+                          : fmt::format("{}: `{}{}`", one.remedy,
+                                        one.command.starts_with("signet ") ? sudo : "",
+                                        one.command));
+  return lines;
+}
+
 std::string status_table(const StatusAnswer& s) {
   if (s.state == RunStatus::Idle || s.state == RunStatus::Starting)
     return fleet_rows(s) + idle_table(s);
@@ -219,7 +237,9 @@ std::string status_table(const StatusAnswer& s) {
                      table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
   if (!s.continued.empty()) text += table_row("continues", "the model of run " + s.continued);
   if (!s.waiting.empty()) text += table_row("reason", s.waiting);
-  text += optional_row("PROBLEM", s.problem) + optional_row("WITHHELD", s.withheld);
+  text += optional_row("PROBLEM", s.problem);
+  // The health line has the present cause.
+  if (s.jobs.empty()) text += optional_row("WITHHELD", s.withheld);
   const bool runs = is_open(s.state);
   text += table_row("agents",
                     runs ? fmt::format("{} live, {} ready, {} known, {} wanted", s.agents_live,
@@ -227,7 +247,8 @@ std::string status_table(const StatusAnswer& s) {
                     : s.serving
                         ? fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known)
                         : fmt::format("{} known", s.agents_known));
-  for (const std::string& line : s.slow_boards) text += table_row("attendance", line);
+  if (s.withheld.empty())
+    for (const std::string& line : s.slow_boards) text += table_row("attendance", line);
   if (s.state == RunStatus::Collecting) text += table_row("open round", shown_votes(s));
   return text + optional_row("voting rule", s.rule) + privacy_row(s) +
          table_row("rate", shown("{:.2e}", s.rate)) +
@@ -256,9 +277,10 @@ std::string agents_table(std::span<const AgentAnswer> agents) {
 }
 
 std::string saved_agents_table(std::span<const AgentAnswer> agents) {
+  if (agents.empty()) return "no boards yet\n";
   std::vector<Row> rows{{"AGENT", "STATE", "SAMPLES", "HOLDOUT", "EPSILON LEFT", "REMARK"}};
   for (const AgentAnswer& a : agents)
-    rows.push_back({a.name, a.shown_state(), std::to_string(a.samples), shown_holdout(a),
+    rows.push_back({a.name, a.shown_state(), shown_samples(a), shown_holdout(a),
                     shown_budget(a.budget), a.remark});
   const auto keep_column = [&](std::ptrdiff_t column, const auto& has_value) {
     if (std::ranges::any_of(agents, has_value)) return;

@@ -21,5 +21,7 @@ std::string saved_agents_table(std::span<const AgentAnswer> agents);
 
 /// Such as "room needs attention: last good run 5 h ago (run 7); missing: 'shed'".
 std::string health_line(const JobHealth& job);
+/// A line for each problem that has a remedy.
+std::vector<std::string> remedy_lines(const JobHealth& job);
 
 }  // namespace signet

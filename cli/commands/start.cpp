@@ -206,7 +206,9 @@ void add_start_command(CommandLine& line) {
   command.flag(
       "--wait", options->command.wait,
       "Wait for any active run to end, then start the new run and wait for it; exit with an "
-      "error if it does not finish or its model is not clearly better than a trivial guess");
+      "error if it does not finish, and with 12 if its model is not clearly better than the "
+      "trivial answer or is withheld (a board took no part, a class was lost, the loss has risen, "
+      "or a backup was restored)");
   command.flag("--fresh", options->command.fresh,
                "Train a new model, even if the job would continue its last one");
   options->overrides.add_to(command);

@@ -40,9 +40,6 @@ void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer)
 
 /// See StatusAnswer::slow_boards. Counts the rounds since this process started.
 std::vector<std::string> slow_boards(const RoundMachine& machine, const RoundStatus& status);
-/// True if the board has missed the last tenth of the rounds, or half of all, and at least ten.
-/// A round in which it has paused is not missed.
-bool has_dropped_out(const Member& member, const RoundStatus& status);
 
 /// The agents after the name `after`, at most kAgentsPerAnswer. With a `fleet`, includes enrolled
 /// agents that have not connected, and revoked ones; null without keys. `for_saving`: remarks

@@ -5,6 +5,7 @@
 #include "coordinator/control/remarks.hpp"
 #include "coordinator/lifecycle/connections.hpp"
 #include "core/base/text.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 
@@ -42,6 +43,10 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
                    const AgentAnswer& answer, Instant now) {
   Conduct conduct;
   conduct.state = state_of(m, status, now);
+  if (const auto& blocked = machine.awaited_boards().blocked();
+      conduct.state == AgentState::Loading && blocked.contains(m.name) &&
+      is_about_trainer(blocked.at(m.name)))
+    conduct.state = AgentState::NoTrainer;
   conduct.declined = m.declined;
   conduct.heard_s = answer.heard_s;
   conduct.heartbeat_s = seconds(status.heartbeat);
@@ -74,6 +79,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   answer.name = m.name;
   if (!m.peer.empty()) answer.heard_s = seconds(now - m.last_heard);
   answer.samples = m.data.samples;
+  answer.slow_rows = m.data.slow_rows;
   answer.votes = m.votes;
   answer.abstentions = m.abstentions;
   answer.last_abstention = cleaned(m.last_abstention);
@@ -101,7 +107,16 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = conduct.state;
   answer.odd = !m.outlying.empty();
-  answer.dropped_out = machine.rounds_over() && m.known && has_dropped_out(m, status);
+  if (machine.rounds_over()) answer.attendance = attendance_of(machine, m.name);
+  answer.dropped_out = m.known && !answer.attendance.took_part();
+  if (m.votes == 0 && machine.awaited_boards().is_foreign(m.name) &&
+      (m.declined || m.data.samples == 0)) {
+    answer.failed = false;
+    answer.remark = for_saving ? "" : kOfAnotherJob;
+    answer.attendance = {};
+    answer.dropped_out = false;
+    return answer;
+  }
   answer.remark = remark_on(conduct);
   if (const std::uint64_t lines = m.data.lines_left_out; lines > 0)
     answer.remark += (answer.remark.empty() ? "" : "; ") + counted(lines, "line") +
@@ -109,10 +124,12 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   return answer;
 }
 
-AgentAnswer absent_agent(const std::string& name) {
+AgentAnswer absent_agent(const RoundMachine& machine, const std::string& name) {
   AgentAnswer answer;
   answer.name = name;
   answer.state = AgentState::Absent;
+  if (machine.rounds_over() && machine.awaited_boards().own().contains(name))
+    answer.attendance = attendance_of(machine, name);
   return answer;
 }
 
@@ -131,7 +148,7 @@ AgentsAnswer answer_agents(const RoundMachine& machine, const Enrolment* fleet,
     if (answer.more) break;
     const auto member = members.find(name);
     answer.agents.push_back(member == members.end()
-                                ? absent_agent(name)
+                                ? absent_agent(machine, name)
                                 : answer_of(member->second, machine, status, now, for_saving));
     if (fleet != nullptr)
       answer.agents.back().key =

@@ -146,7 +146,14 @@ Result<std::vector<AgentAnswer>> answer_saved_agents(Store& store) {
     if (!board.remark.empty()) by_name[board.name].remark = board.remark;
   for (const StoredAgent& one : *saved) by_name[one.name].samples = one.samples;
   for (const BoardResult& board : results->boards)
-    if (board.dropped_out) by_name[board.name].dropped_out = true;
+    if (board.dropped_out || !board.attendance.took_part()) {
+      by_name[board.name].dropped_out = board.dropped_out;
+      // Releases up to 0.5 saved no reason.
+      by_name[board.name].attendance =
+          board.attendance.took_part() ? Attendance{Absence::Off} : board.attendance;
+    }
+  for (const BoardResult& board : results->boards)
+    if (board.slow_rows > 0) by_name[board.name].slow_rows = board.slow_rows;
   std::vector<AgentAnswer> agents;
   for (auto& [name, agent] : by_name) {
     agent.name = name;

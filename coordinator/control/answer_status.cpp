@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/words.hpp"
@@ -28,11 +29,13 @@ void list_awaited(const Roster& roster, StatusAnswer& answer) {
   }
 }
 
-std::string waiting_for_agents(const StatusAnswer& a) {
+std::string waiting_for_agents(const StatusAnswer& a, std::uint64_t blocked) {
   const std::uint64_t missing = a.agents_wanted - std::min(a.agents_wanted, a.agents_ready);
   if (missing == 0) return "";
   std::string text = "waiting for " + counted(missing, "more agent");
-  if (const std::uint64_t loading = a.agents_live - a.agents_ready; loading > 0)
+  if (const std::uint64_t loading =
+          a.agents_live - std::min(a.agents_live, a.agents_ready + blocked);
+      loading > 0)
     text += " (" + std::to_string(loading) +
             (loading == 1 ? " is loading its" : " are loading their") + " data)";
   return text;
@@ -54,7 +57,16 @@ std::string waiting_for_votes(const StatusAnswer& a) {
          some_names(a.awaited, a.awaited_count);
 }
 
-std::string waiting_of_open_round(const StatusAnswer& a, const RoundStatus& status, Instant now) {
+/// Such as "; paused: 2 agents (attic: too hot)".
+std::string pauses_text(const Roster& roster) {
+  const auto first = std::ranges::find(roster.participants(), true, &Member::paused);
+  if (first == roster.participants().end()) return "";
+  return "; paused: " + counted(roster.paused_count(), "agent") + " (" + (*first)->name + ": " +
+         printable((*first)->last_abstention) + ")";
+}
+
+std::string waiting_of_open_round(const StatusAnswer& a, const Roster& roster,
+                                  const RoundStatus& status, Instant now) {
   if (status.expected > 0)
     return "waiting for " + counted(status.expected, "agent") + " from before the restart, for " +
            time_text(seconds(status.expected_until - now)) + " at most";
@@ -65,15 +77,16 @@ std::string waiting_of_open_round(const StatusAnswer& a, const RoundStatus& stat
   if (a.awaited_count > 0) return waiting_for_votes(a);
   if (a.votes < a.quorum)
     return "waiting for " + counted(a.quorum - a.votes, "more vote") + ": the quorum is " +
-           std::to_string(a.quorum) +
-           (status.paused > 0 ? "; paused: " + counted(status.paused, "agent") : "");
+           std::to_string(a.quorum) + pauses_text(roster);
   return "";
 }
 
-std::string waiting_of(const StatusAnswer& a, const RoundStatus& status, Instant now) {
+std::string waiting_of(const StatusAnswer& a, const RoundMachine& machine,
+                       const RoundStatus& status, Instant now) {
   switch (status.phase) {
-    case RunPhase::Gathering: return waiting_for_agents(a);
-    case RunPhase::Voting: return waiting_of_open_round(a, status, now);
+    case RunPhase::Gathering:
+      return waiting_for_agents(a, machine.awaited_boards().blocked().size());
+    case RunPhase::Voting: return waiting_of_open_round(a, machine.roster(), status, now);
     case RunPhase::Finishing:
       return "waiting for " + counted(a.agents_live, "agent") + " to confirm the final model";
     case RunPhase::Done: return "";
@@ -153,8 +166,14 @@ void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer)
   for (const std::string& name : boards.names())
     if (answer.awaited.size() < kAwaitedNamesMax) answer.awaited.push_back(name);
   std::vector<std::string> absent, reading;
+  std::map<std::string, std::vector<std::string>> blocked;
+  for (const auto& [name, why] : boards.blocked())
+    if (boards.may_blame(name)) blocked[why].push_back(name);
+  for (const auto& [why, names] : blocked)
+    add("waiting for " + some_names(names, names.size()) + ": " + why);
   for (const std::string& name : boards.names())
-    (boards.absent().contains(name) ? absent : reading).push_back(name);
+    if (!boards.blocked().contains(name))
+      (boards.absent().contains(name) ? absent : reading).push_back(name);
   if (!absent.empty()) add("waiting for " + some_names(absent, absent.size()) + " to connect");
   if (!reading.empty())
     add("waiting for the data of " + some_names(reading, reading.size()) +
@@ -209,7 +228,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.uptime_s = seconds(figures.uptime);
   answer.ended = status.why_ended;
   if (machine.rounds_over()) answer.slow_boards = slow_boards(machine, status);
-  answer.waiting = waiting_of(answer, status, now);
+  answer.waiting = waiting_of(answer, machine, status, now);
   if (status.phase == RunPhase::Gathering) add_awaited(machine.awaited_boards(), now, answer);
   return answer;
 }

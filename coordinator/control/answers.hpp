@@ -33,16 +33,20 @@ struct ColumnDifference {
 
 struct JobProblem {
   Problem kind = {};
-  std::string text = {};
+  std::string text = {};  ///< only the cause
   /// None for a problem of the whole job. The JSON has the first kAwaitedNamesMax.
   std::vector<std::string> boards = {};
+  bool needs_action = true;
+  /// A sentence, and the command that ends it. Both are "" if no action is needed, or if the remedy
+  /// of another problem covers this one.
+  std::string remedy = {}, command = {};
 };
 
 /// The state of a job between its runs. `problems` is the source of everything that reports on it.
 /// The other lists repeat some of them, and have at most kAwaitedNamesMax names.
 struct JobHealth {
   std::string name;
-  bool healthy = true;
+  bool healthy = true;        ///< no problem needs action
   std::string text = {};      ///< all of this in one line
   std::string good_run = {};  ///< the last run whose model was offered or deployed; "": none
   std::optional<std::int64_t> good_time = {};  ///< its end, in seconds since 1970
@@ -112,8 +116,8 @@ struct StatusAnswer {
   std::vector<std::string> slow_boards;
   std::vector<JobHealth> jobs;              ///< of `serve`, sorted by name
   std::vector<std::string> unknown_boards;  ///< see UnknownBoards::list()
-  std::string withheld;   ///< why its model is not offered, with the remedy; usually ""
-  std::string continued;  ///< the run whose model it trains further; "": none
+  std::string withheld;                     ///< why its model was not offered; usually ""
+  std::string continued;                    ///< the run whose model it trains further; "": none
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;
@@ -151,7 +155,9 @@ struct AgentAnswer {
   BoardBudget budget;                   ///< from its last report
   bool odd = false;                     ///< its data are far from those of the others
   bool loses_to_trivial = false;        ///< on the samples that it holds out
-  bool dropped_out = false;             ///< after the last round; see has_dropped_out()
+  bool dropped_out = false;             ///< it has joined the run, but has not taken part
+  Attendance attendance = {};           ///< after the last round
+  std::uint64_t slow_rows = 0;  ///< left out, because they are further apart than data.row_interval
 
   /// For tables, which have one column for the state and a revoked key.
   const char* shown_state() const {
@@ -167,6 +173,8 @@ struct BoardResult {
   std::string remark;
   ModelScore adapted = {};  ///< of its own copy, on the same samples
   bool odd = false, dropped_out = false, loses_to_trivial = false;
+  Attendance attendance = {};
+  std::uint64_t slow_rows = 0;
 };
 
 /// Agents sorted by name.

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -7,12 +9,16 @@
 
 namespace signet {
 
-/// The problems of a job's boards, and of other boards that use its models; the worst first.
-std::vector<JobProblem> board_problems(const HealthFacts& facts, const std::string& name,
-                                       const JobRecord& job);
+/// The boards that have one kind of problem.
+struct Affected {
+  std::vector<std::string> boards = {};  ///< sorted
+  std::string detail = {};               ///< of the first board that has one
+  bool needs_action = false;
+};
 
-/// "the model in use is worst on 'attic', with 44 %", by the results that the job's boards have
-/// reported; "" if there are none.
-std::string worst_in_use(const Deployments& deployments, const std::string& name);
+/// The problems of a job's boards, and of other boards that use its models. `last_run_is_bad`: a
+/// pause or a slow board that the job usually tolerates may then be the cause.
+std::map<Problem, Affected> board_problems(const HealthFacts& facts, const std::string& name,
+                                           const JobRecord& job, bool last_run_is_bad);
 
 }  // namespace signet

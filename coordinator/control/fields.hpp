@@ -106,6 +106,9 @@ void each_problem_field(Answer& a, Visit&& visit) {
   visit("problem", a.kind);
   visit("text", a.text);
   visit("boards", a.boards);
+  visit.later("needs_action", a.needs_action);
+  visit.later("remedy", a.remedy);
+  visit.later("command", a.command);
 }
 
 template <typename Answer, typename Visit>
@@ -211,6 +214,9 @@ void each_agent_field(Answer& a, Visit&& visit) {
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
   visit.later("dropped_out", a.dropped_out);
+  visit.later("absence", a.attendance.absence);
+  visit.later("absence_detail", a.attendance.detail);
+  visit.later("slow_rows", a.slow_rows);
   visit.later("loses_to_trivial", a.loses_to_trivial);
 }
 
@@ -226,6 +232,9 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
   visit.later("dropped_out", a.dropped_out);
+  visit.later("absence", a.attendance.absence);
+  visit.later("absence_detail", a.attendance.detail);
+  visit.later("slow_rows", a.slow_rows);
   visit.later("loses_to_trivial", a.loses_to_trivial);
 }
 

@@ -1,11 +1,10 @@
 #include "coordinator/control/job_health.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <map>
 #include <string>
 
-#include "coordinator/control/board_problems.hpp"
+#include "coordinator/control/remedies.hpp"
 #include "coordinator/control/words.hpp"
 #include "core/base/text.hpp"
 
@@ -33,32 +32,36 @@ std::map<std::string, RunsOfJob> runs_by_job(const HealthFacts& facts) {
   return jobs;
 }
 
-std::string bad_run_text(const RunResult& run, const Deployments& deployments) {
-  if (run.state == RunStatus::Failed) return "run " + run.id + " has failed";
-  if (run.withheld.empty()) return "run " + run.id + " gave no useful model";
-  const std::string in_use = worst_in_use(deployments, run.job);
-  return "run " + run.id + " is withheld: " + run.withheld + (in_use.empty() ? "" : "; " + in_use);
-}
-
 std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::string& name,
                                         const RunsOfJob& runs) {
   const JobRecord* job = facts.deployments.job(name);
+  const RunResult* last = runs.last;
+  const bool is_bad = last != nullptr && !last->good &&
+                      (job == nullptr ||
+                       (last->id != std::to_string(job->good_run) && last->time >= job->good_time));
+  const auto boards =
+      job != nullptr ? board_problems(facts, name, *job, is_bad) : std::map<Problem, Affected>();
   std::vector<JobProblem> problems;
-  if (const RunResult* last = runs.last;
-      last != nullptr && !last->good &&
-      (job == nullptr ||
-       (last->id != std::to_string(job->good_run) && last->time >= job->good_time)))
-    problems.push_back({Problem::BadRun, bad_run_text(*last, facts.deployments)});
+  if (is_bad) problems.push_back(problem_of_run(*last, facts.deployments, boards));
   // Only the wait of a first run has no end.
   if (job == nullptr && runs.waiting != nullptr)
-    problems.push_back({Problem::WaitsForBoards, "run " + runs.waiting->id + " waits for boards"});
-  if (facts.disk_is_full) {
-    problems.push_back({Problem::CannotSave, "the coordinator's disk is full"});
-  } else if (facts.status.job == name && !facts.status.problem.empty()) {
-    problems.push_back({Problem::CannotSave, "run " + facts.status.id + " cannot be saved"});
-  }
-  if (job != nullptr)
-    std::ranges::move(board_problems(facts, name, *job), std::back_inserter(problems));
+    problems.push_back(
+        {Problem::WaitsForBoards,
+         "run " + runs.waiting->id + " waits for boards",
+         {},
+         true,
+         "Connect the boards that round.agents asks for. This shows those that are there",
+         "signet agents"});
+  if (facts.disk_is_full || (facts.status.job == name && !facts.status.problem.empty()))
+    problems.push_back({Problem::CannotSave,
+                        facts.disk_is_full ? "the coordinator's disk is full"
+                                           : "run " + facts.status.id + " cannot be saved",
+                        {},
+                        true,
+                        "Free some space on the coordinator's disk, and check that its folder can "
+                        "be written. It tries again by itself."});
+  for (const auto& [kind, affected] : boards)
+    problems.push_back(problem_of_boards(kind, affected, name, *job));
   return problems;
 }
 
@@ -73,17 +76,21 @@ std::vector<std::string> first_boards(const JobHealth& health, Problem kind) {
 JobHealth health_of(const HealthFacts& facts, const std::string& name, const RunsOfJob& runs) {
   JobHealth health{name, true, "no good run yet"};
   health.problems = problems_of_job(facts, name, runs);
-  health.healthy = health.problems.empty();
-  if (const JobRecord* job = facts.deployments.job(name)) {
+  health.healthy = std::ranges::none_of(health.problems, &JobProblem::needs_action);
+  const JobRecord* job = facts.deployments.job(name);
+  if (job != nullptr) health.boards = job->boards.size();
+  if (job != nullptr && job->good_run != 0) {
     health.good_run = std::to_string(job->good_run);
     health.good_time = job->good_time;
-    health.boards = job->boards.size();
     health.text = "last good run " +
                   time_text(static_cast<double>(facts.time) - static_cast<double>(job->good_time)) +
                   " ago (run " + health.good_run + ")";
-    if (health.healthy) health.text += "; " + counted(health.boards, "board") + " connected";
   }
-  for (const JobProblem& problem : health.problems) health.text += "; " + problem.text;
+  for (const JobProblem& problem : health.problems)
+    if (problem.kind != Problem::NotInLastRun && problem.kind != Problem::Declined)
+      health.text += "; " + problem.text;
+  if (health.healthy && job != nullptr)
+    health.text += "; " + counted(health.boards, "board") + " connected";
   health.missing = first_boards(health, Problem::Absent);
   health.absent = first_boards(health, Problem::NotInLastRun);
   health.odd = first_boards(health, Problem::OddData);

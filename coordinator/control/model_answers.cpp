@@ -28,6 +28,7 @@ void each_model_field(Model& m, Visit&& visit) {
   visit("live_forecasts", m.live_forecasts);
   visit.later("left_out_percent", m.left_out_percent);
   visit.later("declines", m.declines);
+  visit.later("loses_to_trivial", m.loses_to_trivial);
 }
 
 template <typename Board, typename Visit>
@@ -61,6 +62,13 @@ bool read_board(const Json& json, BoardModelsAnswer& board) {
     each_model_field(board.models.emplace_back(), fields);
     return fields.wrong.empty();
   });
+}
+
+/// Until the board has measured its model again, the result in the model's own run counts.
+bool loses_to_trivial(const BoardModel& model, const JobRecord* job, const std::string& board) {
+  return model.loses_to_trivial.value_or(
+      job != nullptr && model.run_name == std::to_string(job->good_run) &&
+      job->boards.contains(board) && job->boards.at(board).loses_to_trivial);
 }
 
 ModelAnswer in_use(const BoardModel& model) {
@@ -107,7 +115,10 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
   if (known.heard != 0) answer.heard = known.heard;
   std::map<std::string, ModelAnswer> jobs;
   for (const BoardModel& model : known.models) {
-    if (model.run != RunId{}) jobs[model.job] = in_use(model);
+    if (model.run != RunId{}) {
+      jobs[model.job] = in_use(model);
+      jobs[model.job].loses_to_trivial = loses_to_trivial(model, deployments.job(model.job), board);
+    }
     if (model.outcome == OfferOutcome::Private) jobs[model.job] = {model.job, ModelState::Private};
   }
   for (const auto& [job, newest] : deployments.newest_for(board)) {
@@ -140,8 +151,8 @@ std::vector<Problem> problems_of(const ModelAnswer& model) {
   if (model.declines >= kDeclinesMin && !model.run.empty() && model.state != ModelState::OtherData)
     problems.push_back(Problem::Declined);
   if (model.state == ModelState::OlderAgent) problems.push_back(Problem::OlderAgent);
-  if (model.live_error && model.live_trivial_error &&
-      *model.live_error > kLiveErrorFactor * *model.live_trivial_error)
+  if (model.loses_to_trivial || (model.live_error && model.live_trivial_error &&
+                                 *model.live_error > kLiveErrorFactor * *model.live_trivial_error))
     problems.push_back(Problem::Inaccurate);
   return problems;
 }

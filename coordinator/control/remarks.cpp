@@ -17,6 +17,7 @@ std::string since(const Conduct& c, double seconds) {
 std::string absence(const Conduct& c) {
   if (!c.failure.empty()) return (c.declined ? "declined the job: " : "gave up: ") + c.failure;
   if (c.declined) return "";
+  if (c.state == AgentState::NoTrainer) return "its trainer is not connected; see the board's log";
   if (c.state == AgentState::Lost && c.heard_s && c.quiet_from)
     return "lost in round " + std::to_string(*c.quiet_from);
   if (c.state == AgentState::Lost)

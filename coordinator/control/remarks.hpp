@@ -41,6 +41,9 @@ inline constexpr double kSilentDeadlines = 3;
 /// A single broadcast may be lost, and an agent that joins again requests what it missed.
 inline constexpr std::uint64_t kFetchedInARow = 5;
 
+/// The only remark on such a board, which is right to stay out of the run.
+inline constexpr const char* kOfAnotherJob = "belongs to another job";
+
 /// Observations about an agent, from which its remarks are derived.
 struct Conduct {
   AgentState state = AgentState::Voting;

@@ -101,9 +101,10 @@ Result<SavedResults> unpack_results(ByteView saved) {
 std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   std::vector<BoardResult> boards;
   for (const AgentAnswer& a : agents) {
-    if (a.samples == 0 && a.remark.empty() && !a.dropped_out) continue;
+    if (a.samples == 0 && a.remark.empty() && !a.dropped_out && a.attendance.detail.empty())
+      continue;
     boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted, a.odd,
-                      a.dropped_out, a.loses_to_trivial});
+                      a.dropped_out, a.loses_to_trivial, a.attendance, a.slow_rows});
   }
   return boards;
 }

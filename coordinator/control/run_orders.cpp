@@ -182,6 +182,24 @@ std::optional<Result<RunOrder>> read_run_order(std::string_view question) {
   return std::nullopt;
 }
 
+std::string forgotten_answer(const Forgotten& forgotten) {
+  return enveloped("answer", Json{{"classes", forgotten.classes},
+                                  {"withheld", forgotten.withheld},
+                                  {"may_lose_classes", forgotten.may_lose_classes}});
+}
+
+Result<Forgotten> read_forgotten(std::string_view answer) {
+  const auto json = open_answer(answer);
+  if (!json) return json.error();
+  Forgotten forgotten;
+  FieldReader reader{*json, ""};
+  reader.later("classes", forgotten.classes);
+  reader.later("withheld", forgotten.withheld);
+  reader.later("may_lose_classes", forgotten.may_lose_classes);
+  if (!reader.wrong.empty()) return no_answer("\"" + reader.wrong + "\" is wrong");
+  return forgotten;
+}
+
 std::string busy_answer(const std::string& why) {
   return print_json(Json{{"version", kControlProtocol}, {"error", why}, {"busy", true}});
 }

@@ -22,7 +22,7 @@ namespace signet {
 //   {"version": 1, "ask": "stop"}                       answered with {} when the run has stopped
 //   {"version": 1, "ask": "resume", "number": 0, "rounds": null}     answered with {"number": RUN}
 //   {"version": 1, "ask": "deploy", "number": 3, "boards": [], "force": false}   answered with {}
-//   {"version": 1, "ask": "forget", "name": "attic", "job": ""}      answered with {}
+//   {"version": 1, "ask": "forget", "name": "attic", "job": ""}      answered with Forgotten
 
 /// The arguments of `signet start`, which are kept with the run. Paths are those of the operator.
 struct RunRequest {
@@ -77,6 +77,15 @@ struct ForgetBoard {
   std::string name;
   std::string job = {};  ///< "": of all jobs
 };
+struct Forgotten {
+  std::vector<std::string> classes = {};   ///< that only this board had, and whose loss is accepted
+  std::vector<std::string> withheld = {};  ///< last runs that have lost further classes
+  bool may_lose_classes = false;           ///< it is not known which boards have the other classes
+};
+std::string forgotten_answer(const Forgotten& forgotten);
+/// Fails like read_status().
+Result<Forgotten> read_forgotten(std::string_view answer);
+
 using RunOrder =
     std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun, DeployRun, ForgetBoard>;
 

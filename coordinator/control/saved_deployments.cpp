@@ -48,19 +48,69 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
   visit.later("data_age_days", m.data_age_days);
   visit.later("left_out_percent", m.left_out_percent);
   visit.later("stays_unusual", m.stays_unusual);
+  visit.later("loses_to_trivial", m.loses_to_trivial);
 }
 
+template <typename Board, typename Visit>
+void each_job_board_field(Board& b, Visit&& visit) {
+  visit("absence", b.attendance.absence);
+  visit("detail", b.attendance.detail);
+  visit("odd", b.odd);
+  visit("has_slow_rows", b.has_slow_rows);
+  visit("absent_since", b.absent_since);
+  visit("loses_to_trivial", b.loses_to_trivial);
+  visit("samples", b.samples);
+  visit("helped", b.helped);
+}
+
+template <typename Run, typename Visit>
+void each_finished_field(Run& r, Visit&& visit) {
+  visit("number", r.number);
+  visit("time", r.time);
+  visit("label", r.classes.label);
+  visit("classes", r.classes.recalls);
+  visit("needs_all", r.needs_all);
+  visit("withhold_days", r.withhold_days);
+  visit("boards_min", r.boards_min);
+  visit("loss_has_risen", r.loss_has_risen);
+  visit("settings", r.settings);
+}
+
+// "boards" has these numbers, which are all that releases up to 0.5 read and write.
+constexpr unsigned kPresent = 0, kOdd = 1, kAbsent = 2;
+
 Json json_of(const std::string& name, const JobRecord& job) {
-  std::map<std::string, unsigned> boards;
-  for (const auto& [board, attendance] : job.boards)
-    boards[board] = static_cast<unsigned>(attendance);
+  Json boards = Json::object(), details = Json::object(), last = Json::object();
+  for (const auto& [board, known] : job.boards) {
+    boards[board] = !known.attendance.took_part() ? kAbsent : known.odd ? kOdd : kPresent;
+    each_job_board_field(known, FieldWriter{details[board]});
+  }
+  each_finished_field(job.last, FieldWriter{last});
   return {{"name", name},
           {"good_run", job.good_run},
           {"good_time", job.good_time},
           {"last_offer", job.last_offer},
-          {"boards", boards},
+          {"boards", std::move(boards)},
           {"label", job.classes.label},
-          {"classes", to_json_value(job.classes.recalls)}};
+          {"classes", to_json_value(job.classes.recalls)},
+          {"settings", job.settings},
+          {"board_details", std::move(details)},
+          {"last_run", std::move(last)}};
+}
+
+bool read_details(const Json& json, JobRecord& job) {
+  const auto last = json.find("last_run"), details = json.find("board_details");
+  if (last == json.end() || details == json.end()) return true;
+  FieldReader run{*last, ""};
+  each_finished_field(job.last, run);
+  for (auto& [name, board] : job.boards) {
+    const auto own = details->find(name);
+    if (own == details->end()) return false;
+    FieldReader reader{*own, ""};
+    each_job_board_field(board, reader);
+    if (!reader.wrong.empty()) return false;
+  }
+  return run.wrong.empty();
 }
 
 bool read_job(const Json& json, DeploymentRecord& record) {
@@ -76,11 +126,12 @@ bool read_job(const Json& json, DeploymentRecord& record) {
   reader.later("last_offer", job.last_offer);
   reader.later("label", job.classes.label);
   reader.later("classes", job.classes.recalls);
-  for (const auto& [board, attendance] : boards) {
-    if (attendance > static_cast<unsigned>(Attendance::Absent)) return false;
-    job.boards[board] = static_cast<Attendance>(attendance);
+  reader.later("settings", job.settings);
+  for (const auto& [board, number] : boards) {
+    if (number > kAbsent) return false;
+    job.boards[board] = {{number == kAbsent ? Absence::Off : Absence::None}, number == kOdd};
   }
-  return reader.wrong.empty();
+  return reader.wrong.empty() && read_details(json, job);
 }
 
 Json json_of(const std::string& name, const BoardRecord& board) {

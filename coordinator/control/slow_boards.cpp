@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/words.hpp"
@@ -11,26 +12,20 @@ namespace {
 
 constexpr std::uint64_t kMissedMin = 10, kMissedOneIn = 10;
 
-std::vector<std::string> lacking_boards(const RoundMachine& machine, const RoundStatus& status) {
-  const auto& members = machine.roster().members();
-  std::vector<std::string> names;
+/// Such as "'a', 'b' and 'c' (paused)"; "" if all of the job's boards have taken part.
+std::string lacking_boards(const RoundMachine& machine) {
+  std::map<Absence, std::vector<std::string>> by_reason;
   for (const std::string& name : machine.awaited_boards().own())
-    if (const auto member = members.find(name);
-        member == members.end() || !member->second.known || has_dropped_out(member->second, status))
-      names.push_back(name);
-  return names;
+    if (const Attendance attendance = attendance_of(machine, name); !attendance.took_part())
+      by_reason[attendance.absence].push_back(name);
+  std::string text;
+  for (const auto& [absence, names] : by_reason)
+    text += (text.empty() ? "" : " and ") + names_text(names) +
+            (absence == Absence::Off ? "" : std::string(" (") + absence_text(absence) + ")");
+  return text;
 }
 
 }  // namespace
-
-bool has_dropped_out(const Member& member, const RoundStatus& status) {
-  const std::uint64_t all = status.round.value, seen = status.rounds_closed;
-  const std::uint64_t many = std::max(kMissedMin, all / kMissedOneIn);
-  // Of a board that has not come back after a restart, no earlier round is known.
-  const std::uint64_t at_end =
-      member.peer.empty() ? all : std::min(seen, all - std::min(all, member.attended_until.value));
-  return at_end >= many || seen - std::min(seen, member.attended) >= std::max(many, all / 2);
-}
 
 std::vector<std::string> slow_boards(const RoundMachine& machine, const RoundStatus& status) {
   constexpr std::size_t kNamedMax = 5;
@@ -44,14 +39,14 @@ std::vector<std::string> slow_boards(const RoundMachine& machine, const RoundSta
                                       time_text(seconds(member.delay)) + " of " +
                                       time_text(seconds(status.rounds_time)) + " for it");
     }
-    if (member.known && member.misfit.empty() &&
+    if (member.known && member.misfit.empty() && !machine.awaited_boards().is_foreign(name) &&
         missed >= std::max(kMissedMin, rounds / kMissedOneIn) && lines.size() < kNamedMax)
       lines.push_back(quoted_text(name) + " missed " + std::to_string(missed) + " of " +
                       counted(rounds, "round"));
   }
   lines.resize(std::min(lines.size(), kNamedMax));
-  if (const auto lacking = lacking_boards(machine, status); !lacking.empty() && machine.begun())
-    lines.push_back("the run lacked " + names_text(lacking) +
+  if (const auto lacking = lacking_boards(machine); !lacking.empty() && machine.begun())
+    lines.push_back("the run lacked " + lacking +
                     ", so its model may not know what the other boards have never seen");
   return lines;
 }

@@ -8,6 +8,8 @@
 #include <span>
 #include <string_view>
 
+#include "coordinator/round/attendance.hpp"
+
 namespace signet {
 
 // Each table has the words in the order of the values. The first value also stands for a word of a
@@ -51,10 +53,14 @@ enum class AgentState {
   Absent,      ///< has or had a key, and has not taken part in this run
   Idle,        ///< connected to a coordinator that has no open run
   Declined,    ///< the job does not fit it, and it waits for another
+  NoTrainer,   ///< the run has not begun, and its trainer is not connected
 };
-inline constexpr std::array kAgentStateWords{"",           "loading", "ready",   "voting",
-                                             "abstaining", "late",    "lost",    "left",
-                                             "absent",     "idle",    "declined"};
+inline constexpr std::array kAgentStateWords{"",           "loading", "ready",    "voting",
+                                             "abstaining", "late",    "lost",     "left",
+                                             "absent",     "idle",    "declined", "no_trainer"};
+
+inline constexpr std::array kAbsenceWords{"",           "off",        "paused",      "too_slow",
+                                          "no_trainer", "unfit_data", "shrunken_log"};
 
 enum class KeyState { NoKeys, Enrolled, Revoked };
 inline constexpr std::array kKeyStateWords{"", "enrolled", "revoked"};
@@ -76,7 +82,7 @@ inline constexpr std::array kModelStateWords{
     "",           "current", "unchecked", "pending",     "declined",
     "other_data", "failed",  "private",   "older_agent", "no_files"};
 
-/// What a job or a board needs attention for, the worst first; docs/runs.md has the remedies.
+/// What a job or a board needs attention for, the worst first; remedies.cpp has the words.
 enum class Problem {
   Unknown,
   BadRun,          ///< the last run has failed, is withheld, or gave no useful model
@@ -84,8 +90,16 @@ enum class Problem {
   CannotSave,      ///< the coordinator cannot write its files
   Failed,          ///< the board could not take a model
   Absent,          ///< it is not connected
-  NotInLastRun,
+  // It is connected, and has missed the last run for this reason:
+  NoTrainer,
+  UnfitData,
+  ShrunkenLog,
+  TooSlow,
+  Paused,
+  MissesRuns,    ///< it was off for each run of a week
+  NotInLastRun,  ///< any of them, or it was off
   OddData,
+  SlowRows,  ///< the job leaves out many of its rows
   NoNewData,
   LastingAnomaly,
   SharedKey,
@@ -93,13 +107,31 @@ enum class Problem {
   NotArrived,  ///< it is connected, and has not answered an offer for long
   Declined,    ///< it has declined several models in a row
   OlderAgent,
-  Inaccurate,  ///< the trivial answer is clearly better there
+  Inaccurate,  ///< the trivial answer is clearly better than the model in use
 };
-inline constexpr std::array kProblemWords{
-    "",           "bad_run",         "waits_for_boards", "cannot_save", "failed",
-    "absent",     "not_in_last_run", "odd_data",         "no_new_data", "lasting_anomaly",
-    "shared_key", "no_model",        "not_arrived",      "declined",    "older_agent",
-    "inaccurate"};
+inline constexpr std::array kProblemWords{"",
+                                          "bad_run",
+                                          "waits_for_boards",
+                                          "cannot_save",
+                                          "failed",
+                                          "absent",
+                                          "no_trainer",
+                                          "unfit_data",
+                                          "shrunken_log",
+                                          "too_slow",
+                                          "paused",
+                                          "misses_runs",
+                                          "not_in_last_run",
+                                          "odd_data",
+                                          "slow_rows",
+                                          "no_new_data",
+                                          "lasting_anomaly",
+                                          "shared_key",
+                                          "no_model",
+                                          "not_arrived",
+                                          "declined",
+                                          "older_agent",
+                                          "inaccurate"};
 
 using StateWords = std::span<const char* const>;
 inline StateWords words_of(RunStatus /*any*/) {
@@ -107,6 +139,9 @@ inline StateWords words_of(RunStatus /*any*/) {
 }
 inline StateWords words_of(AgentState /*any*/) {
   return kAgentStateWords;
+}
+inline StateWords words_of(Absence /*any*/) {
+  return kAbsenceWords;
 }
 inline StateWords words_of(KeyState /*any*/) {
   return kKeyStateWords;

@@ -8,6 +8,7 @@
 #include "coordinator/control/saved_deployments.hpp"
 #include "coordinator/daemon/calendar.hpp"
 #include "coordinator/daemon/log_note.hpp"
+#include "coordinator/deployment/withholding.hpp"
 #include "coordinator/runs/run_offer.hpp"
 #include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
@@ -136,8 +137,11 @@ std::string ModelServer::path_of(const SavedOffer& offer) const {
 Status ModelServer::offer(SavedOffer offer, const std::optional<RunAttendance>& run) {
   if (!folder_.empty()) offer.path = std::filesystem::path(offer.path).lexically_relative(folder_);
   Deployments changed = deployments_;
+  const std::string job = offer.offer.job;
+  const bool accepts_logs = !offer.automatic && offer.boards.empty();
   if (!changed.add(std::move(offer), unix_time())) return {};
   if (run) changed.add_run(*run, true);
+  if (accepts_logs) changed.accept_logs(job);
   if (auto saved = save(changed); !saved) return saved;
   deployments_ = std::move(changed);
   server_.announce();
@@ -150,15 +154,23 @@ void ModelServer::add_run(const RunAttendance& run, bool good) {
   changed_ = true;
 }
 
-Status ModelServer::release(const std::string& board, const std::string& job) {
+Result<Forgotten> ModelServer::release(const std::string& board, const std::string& job) {
   Deployments changed = deployments_;
   if (!changed.release(board, job))
     return Error{ErrorKind::Missing, quoted_text(board) + " is not a board of " +
                                          (job.empty() ? "any job" : "the job " + quoted_text(job)) +
                                          "; `signet status` names the missing boards of each job"};
-  if (auto saved = save(changed); !saved) return saved;
+  Forgotten forgotten{changed.give_up_classes(board, job)};
+  for (const auto& [name, known] : changed.record().jobs) {
+    if (deployments_.job(name)->boards.size() == known.boards.size()) continue;
+    if (known.last.number != known.good_run && !withholding_of(changed, name).lost.empty())
+      forgotten.withheld.push_back(std::to_string(known.last.number));
+    forgotten.may_lose_classes |= std::ranges::any_of(
+        known.classes.recalls, [](const ClassRecall& one) { return one.boards.empty(); });
+  }
+  if (auto saved = save(changed); !saved) return saved.error();
   deployments_ = std::move(changed);
-  return {};
+  return forgotten;
 }
 
 void ModelServer::drop_missing_files() {

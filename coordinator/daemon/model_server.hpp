@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "coordinator/control/model_answers.hpp"
+#include "coordinator/control/run_orders.hpp"
 #include "coordinator/deployment/deployments.hpp"
 #include "coordinator/enrolment/enrolment.hpp"
 #include "coordinator/lifecycle/offer_server.hpp"
@@ -34,13 +35,13 @@ class ModelServer {
   /// The agents of this run stay after its end, until close_run().
   void open_run(RunId run) { server_.open_run(run); }
   void close_run();
-  /// Saves the offer and sends it. `run` becomes the last good run of its job. Fails like
-  /// write_file_atomically(), without a change.
+  /// Saves the offer and sends it. `run` becomes the last good run of its job. A deployment to all
+  /// boards accepts shrunken logs. Fails like write_file_atomically(), without a change.
   Status offer(SavedOffer offer, const std::optional<RunAttendance>& run = {});
   /// See Deployments::add_run().
   void add_run(const RunAttendance& run, bool good);
-  /// See Deployments::release(). Fails with Missing, or like offer().
-  Status release(const std::string& board, const std::string& job);
+  /// See Deployments::release() and give_up_classes(). Fails with Missing, or like offer().
+  Result<Forgotten> release(const std::string& board, const std::string& job);
   /// Withdraws the offers whose files were deleted.
   void drop_missing_files();
 

@@ -74,6 +74,7 @@ std::optional<AgentAnswer> WaitingView::answer_of(const Connections::Entry& boar
   if (failure == sizing->failures().end()) return std::nullopt;
   AgentAnswer agent = failed_agent(failure->second, sizing->has_declined(name));
   agent.failed = !sizing->has_declined(name) || sizing->awaited().may_blame(name);
+  if (!agent.failed && sizing->awaited().is_foreign(name)) agent.remark = kOfAnotherJob;
   return agent;
 }
 

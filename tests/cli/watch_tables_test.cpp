@@ -119,7 +119,7 @@ TEST_CASE("the table of agents has a line for each agent, with aligned columns",
         "MISMATCH  WEIGHT  REFUSED                      REMARK\n"
         "attic           voting  0.2 s  1000     7      0          0     0        0.123 s   "
         "31 %      1       -\n"
-        "kitchen-window  lost    -      0        0      0          0     0        -         "
+        "kitchen-window  lost    -      -        0      0          0     0        -         "
         "-         1       3 late vote, 1 wrong digest  lost 40 s ago\n");
   CHECK(agents_table({}).find("AGENT") == 0);
 }

@@ -143,8 +143,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, training: room }
             exp_annotations:
-              summary: "The last run of room has failed, or its model is useless"
-              description: "signet runs shows why. The boards keep their models."
+              summary: "The last run of room has failed, or its model is useless or withheld"
+              description: "signet status shows why, and whether to act. The boards keep their models."
       - { eval_time: 16m, alertname: SignetRunNotGood }
   - name: a job lacks a board for good (room), or only during a reboot (sounds)
     interval: 1m
@@ -159,5 +159,5 @@ tests:
           - exp_labels: { severity: warning, training: room }
             exp_annotations:
               summary: "The job room has needed attention for an hour"
-              description: "The first lines of signet status name its missing or odd boards, stopped logs and failed runs."
+              description: "The first lines of signet status name the cause and the remedy."
       - { eval_time: 98m, alertname: SignetJobNeedsAttention }

@@ -57,8 +57,8 @@ groups:
         expr: signet_job_last_run_good == 0
         labels: { severity: warning }
         annotations:
-          summary: "The last run of {{ $labels.training }} has failed, or its model is useless"
-          description: "signet runs shows why. The boards keep their models."
+          summary: "The last run of {{ $labels.training }} has failed, or its model is useless or withheld"
+          description: "signet status shows why, and whether to act. The boards keep their models."
       # The board declined a model two weeks ago, has taken none since, and still declines. Unlike `for`, this survives
       # restarts, and the moments in which the board checks the next model.
       - alert: SignetModelsDeclined
@@ -76,7 +76,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The job {{ $labels.training }} has needed attention for an hour"
-          description: "The first lines of signet status name its missing or odd boards, stopped logs and failed runs."
+          description: "The first lines of signet status name the cause and the remedy."
       # Only for a job that had good runs on six of the last 30 days, such as one with a nightly timer.
       - alert: SignetRetrainingStopped
         expr: |

@@ -124,7 +124,11 @@ TEST_CASE("offers and reports are saved whole", "[deployments]") {
   Fleet fleet;
   fleet.offer(~std::uint64_t{0}, {"a"}, true);
   fleet.answer("a", OfferOutcome::Failed, 1);
-  fleet.add_run({"room", 7, 100, {{"a", Attendance::Odd}, {"b", Attendance::Present}}}, true);
+  fleet.add_run({"room",
+                 {7, 100, {"state", {{"ok", 0.5, {"a"}}}}, true, 1.5, 2, true, ~std::uint64_t{0}},
+                 {{"a", {{}, true, true, 90, true}}, {"b", {{Absence::Paused, "too hot"}}}},
+                 {"a", "b"}},
+                true);
   const std::string text = deployments_text(fleet.record());
   const auto read = read_deployments(text);
   REQUIRE(read);
@@ -146,7 +150,6 @@ TEST_CASE(
 }
 
 TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[deployments]") {
-  using enum Attendance;
   Fleet fleet;
   Connections connections;
   for (const char* board : {"a", "b", "c"}) connections.note({}, {board, Hello{}, board}, {});
@@ -154,18 +157,20 @@ TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[de
   const auto health = [&] { return job_health({fleet, connections, runs, {}, {}, 18'100}).at(0); };
   CHECK(health().text == "no good run yet; run 1 waits for boards");
   runs[0].state = RunStatus::Done;
-  fleet.add_run({"room", 1, 100, {{"a", Present}, {"b", Present}, {"c", Present}}}, true);
+  fleet.add_run({"room", {1, 100}, {{"a", {}}, {"b", {}}, {"c", {}}}, {"a", "b", "c"}}, true);
   CHECK(health().text == "last good run 5 h ago (run 1); 3 boards connected");
   CHECK(health().healthy);
 
   runs.push_back({"2", "room", "", RunStatus::Done, "", {}, 200});
-  fleet.add_run({"room", 2, 200, {{"a", Odd}, {"newcomer", Present}}}, false);
+  fleet.add_run({"room", {2, 200}, {{"a", {.odd = true}}, {"newcomer", {}}}, {"a", "newcomer"}},
+                false);
   connections.close("c");
   fleet.report("a", {{.job = "room", .data_age_days = kStaleDays - 1}});
   fleet.report("b", {{.job = "room", .data_age_days = kStaleDays}});
   CHECK(health().text ==
-        "last good run 5 h ago (run 1); run 2 gave no useful model; missing: 'c'; not in the last "
-        "run: 'b'; odd data: 'a'; no new data for 3 days: 'b'");
+        "last good run 5 h ago (run 1); run 2 gave no useful model; missing: 'c'; odd data: 'a'; "
+        "no new data for 3 days: 'b'");
+  CHECK(health().absent == Names{"b"});
   CHECK_FALSE(health().healthy);
   fleet.rename("c", "shed");
   CHECK(health().missing == Names{"shed"});
@@ -184,9 +189,39 @@ struct GoodFleet : Fleet {
     }
   }
   static RunAttendance run_of(const Names& boards, std::uint64_t number = 2) {
-    RunAttendance run{"room", number, 100, {}, {"state", {{"ok", 1.0}, {"clog", 0.9, {"c"}}}}};
-    for (const std::string& board : boards) run.boards[board] = Attendance::Present;
+    RunAttendance run{
+        "room",
+        {number, 100, {"state", {{"ok", 1.0, {"a", "b", "c"}}, {"clog", 0.9, {"c"}}}}, true, 7.0}};
+    for (const std::string& board : boards) run.boards[board] = {.samples = 1000};
+    run.joined = {boards.begin(), boards.end()};
     return run;
+  }
+  /// Ends a run a day after the last one, and returns why it is withheld.
+  std::string night(RunAttendance run) {
+    pass(std::chrono::hours(24));
+    run.run.number = runs.size() + 1;
+    run.run.time = calendar;
+    add_run(run, false);
+    const std::string why = withholding_of(*this, "room").text();
+    if (why.empty()) add_run(run, true);
+    runs.push_back({.id = std::to_string(run.run.number),
+                    .job = "room",
+                    .state = RunStatus::Done,
+                    .time = calendar,
+                    .good = why.empty(),
+                    .withheld = why});
+    return why;
+  }
+  JobHealth health() const {
+    return job_health({*this, connections, runs, {}, now, calendar}).at(0);
+  }
+  /// The commands of the remedies; a remedy without one is given itself.
+  Names remedies() const {
+    Names all;
+    for (const JobProblem& one : health().problems)
+      if (!one.remedy.empty()) all.push_back(one.command.empty() ? one.remedy : one.command);
+    CHECK(health().healthy == all.empty());
+    return all;
   }
   void greet(const std::string& peer, const std::string& board) {
     connections.note(now, {peer, Hello{}, board}, {});
@@ -202,7 +237,7 @@ struct GoodFleet : Fleet {
         job_health({*this, connections, runs, {}, now, calendar, disk_is_full}).at(0);
     std::string text;
     for (const JobProblem& problem : health.problems)
-      text += (text.empty() ? "" : "; ") + problem.text;
+      if (problem.needs_action) text += (text.empty() ? "" : "; ") + problem.text;
     CHECK(health.healthy == text.empty());
     CHECK(health.text.ends_with(text));
     return text;
@@ -224,8 +259,8 @@ TEST_CASE("a job's health names the boards that do not get its models", "[deploy
   }
   fleet.answer("b", OfferOutcome::Failed, 1);
   fleet.pass(std::chrono::minutes(59));
-  CHECK(fleet.problems() ==
-        "the model was not taken (why): 'b'; several models in a row were declined: 'a'");
+  CHECK(fleet.problems() == "the model was not taken: 'b'");
+  CHECK(fleet.health().problems.back().kind == Problem::Declined);
   CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
   for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 4);
   fleet.pass(std::chrono::minutes(1));
@@ -236,8 +271,7 @@ TEST_CASE("a job's health names the boards that do not get its models", "[deploy
   CHECK(fleet.problems() == "no model: 'c'");
 }
 
-TEST_CASE("a job's health names a full disk, a cloned card and a board that loses",
-          "[deployments]") {
+TEST_CASE("a job's health names a full disk and a cloned card", "[deployments]") {
   GoodFleet fleet;
   CHECK(fleet.problems(true) == "the coordinator's disk is full");
   for (const char* peer : {"1", "2", "3", "4", "5"}) fleet.greet(peer, "a");
@@ -245,49 +279,136 @@ TEST_CASE("a job's health names a full disk, a cloned card and a board that lose
   for (const char* peer : {"clone", "5", "clone", "5"}) fleet.greet(peer, "a");
   CHECK(fleet.problems() == "two boards use one key: 'a'");
   fleet.pass(std::chrono::minutes(5));
-  fleet.runs[0].boards = {{.name = "b", .score = {}, .remark = "", .loses_to_trivial = true}};
-  CHECK(fleet.problems() == "worse than the trivial answer: 'b'");
+  CHECK(fleet.problems().empty());
 }
 
-TEST_CASE("a withheld run is shown with the worst result of the model in use", "[deployments]") {
+TEST_CASE("only the model in use is compared with the trivial answer", "[deployments]") {
   GoodFleet fleet;
-  fleet.runs.push_back(
-      {.id = "2", .job = "room", .state = RunStatus::Done, .time = 200, .withheld = "why"});
-  for (const auto& [board, accuracy] :
-       {std::pair("a", 0.9), std::pair("b", 0.44), std::pair("c", 1.0)}) {
+  RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
+  run.boards["a"].loses_to_trivial = run.boards["b"].loses_to_trivial = true;
+  CHECK(fleet.night(run).empty());
+  fleet.offer(2);
+  fleet.answer("a", OfferOutcome::Declined, 1);
+  for (const char* board : {"b", "c"}) fleet.answer(board, OfferOutcome::Taken, 2);
+  CHECK(fleet.problems() == "worse than the trivial answer: 'b'");
+  for (const char* board : {"b", "c"}) {
     std::vector<BoardModel> models = fleet.record().boards.at(board).models;
-    models.at(0).score.accuracy = accuracy;
+    models.at(0).loses_to_trivial = board[0] == 'c';
     fleet.report(board, models);
   }
-  CHECK(fleet.problems() == "run 2 is withheld: why; the model in use is worst on 'b', with 44 %");
+  CHECK(fleet.problems() == "worse than the trivial answer: 'c'");
 }
 
-TEST_CASE("a run is withheld if it lacks a board, a class, or the fleet's last model",
+TEST_CASE("an absence withholds runs for a week, and then half of the boards suffice",
           "[deployments]") {
   GoodFleet fleet;
-  RunAttendance run = GoodFleet::run_of({"a", "b", "c", "new"});
-  CHECK(reason_to_withhold(run, true, fleet).empty());
-  SECTION("a board") {
-    run.boards["c"] = Attendance::Absent;
-    CHECK(reason_to_withhold(run, false, fleet).empty());
-    CHECK(reason_to_withhold(run, true, fleet) ==
-          "it was trained without 'c'; `signet deploy 2` offers it anyway, `signet forget c` gives "
-          "up the board, and round.retrain_share = 0.5 in the job accepts such runs");
-    fleet.release("c", "");
-    CHECK(reason_to_withhold(run, true, fleet).empty());
+  RunAttendance run = GoodFleet::run_of({"b", "c"});
+  for (int night = 1; night < 7; ++night) {
+    CHECK(fleet.night(run) == "it was trained without 'a'");
+    CHECK(fleet.remedies().empty());  // The board is back.
   }
-  SECTION("a class") {
-    run.classes.recalls.pop_back();
-    CHECK(reason_to_withhold(run, false, fleet).starts_with("the class 'clog' of 'c' is absent"));
+  SECTION("two of three") {
+    CHECK(fleet.night(run).empty());
+    CHECK(fleet.problems() == "off for every run of a week: 'a'");
+    CHECK(fleet.is_last_of_a_board("room", 1));
+    CHECK(fleet.night(run) == "it was trained without 'a'");
+    CHECK(fleet.night(GoodFleet::run_of({"a", "b", "c"})).empty());
+    CHECK_FALSE(fleet.is_last_of_a_board("room", 1));
   }
-  SECTION("the last model") {
-    fleet.report("a", {{"room", 900'000, OfferOutcome::Taken, "", RunId{6}, "6"}});
-    fleet.add({{0, "other job", RunId{9}, "9", 9, 10}}, 100);
-    CHECK(reason_to_withhold(run, false, fleet)
-              .starts_with("the coordinator does not know the last model of 'a'"));
-    fleet.offer(2);
-    CHECK(reason_to_withhold(run, false, fleet).empty());
+  SECTION("one of three") {
+    CHECK(fleet.night(GoodFleet::run_of({"c"})) == "it was trained without 'a', 'b'");
   }
+  SECTION("a job without a limit") {
+    run = GoodFleet::run_of({"a", "c"});
+    run.run.withhold_days.reset();
+    CHECK(fleet.night(run) == "it was trained without 'b'");
+    CHECK(fleet.remedies().at(0).starts_with("Set round.withhold_days = 7"));
+  }
+  SECTION("a lost class") {
+    run = GoodFleet::run_of({"a", "b"});
+    run.run.classes.recalls.pop_back();
+    CHECK(fleet.night(run) == "the class 'clog' of 'c' is absent");
+  }
+}
+
+TEST_CASE("a job has its boards after any run, and loses nothing before its first offer",
+          "[deployments]") {
+  Fleet fleet;
+  fleet.add_run(GoodFleet::run_of({"a", "b", "c"}, 1), false);
+  fleet.add_run(GoodFleet::run_of({"a"}, 2), false);
+  CHECK(fleet.job("room")->boards.size() == 3);
+  CHECK_FALSE(withholding_of(fleet, "room").holds());
+}
+
+TEST_CASE("the remedy for a dead board follows a rename, and gives up its class", "[deployments]") {
+  GoodFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b"});
+  run.run.classes.recalls.pop_back();
+  CHECK(fleet.night(run) == "it was trained without 'c', and the class 'clog' is absent");
+  fleet.connections.close("c");
+  fleet.rename("c", "shed");
+  CHECK(fleet.problems() ==
+        "run 2 is withheld: it was trained without 'shed', and the class 'clog' is absent; "
+        "missing: 'shed'");
+  CHECK(fleet.remedies() == Names{"signet forget shed"});
+  fleet.release("shed", "");
+  CHECK(fleet.remedies() == Names{"signet deploy 2"});
+  CHECK(fleet.give_up_classes("shed", "") == Names{"clog"});
+  CHECK(fleet.remedies().empty());
+  CHECK(fleet.night(run).empty());
+}
+
+TEST_CASE("a class is given up with the last board that is known to have it", "[deployments]") {
+  Fleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b", "c"}, 1);
+  run.run.classes.recalls = {
+      {"pair", 1.0, {"a", "b"}}, {"tested", 1.0}, {"common", 1.0, {"a", "b", "c", "d", "e"}}};
+  fleet.add_run(run, true);
+  CHECK(fleet.give_up_classes("a", "").empty());
+  CHECK(fleet.give_up_classes("b", "another job").empty());
+  CHECK(fleet.give_up_classes("b", "room") == Names{"pair"});
+  for (const char* board : {"c", "d", "e"}) CHECK(fleet.give_up_classes(board, "").empty());
+}
+
+TEST_CASE("a connected board gets the remedy for its own reason", "[deployments]") {
+  using enum Absence;
+  for (const auto& [absence, words] : {std::pair(Paused, "guest.hours"),
+                                       {TooSlow, "Set why in the job"},
+                                       {NoTrainer, "journalctl"},
+                                       {UnfitData, "doctor"},
+                                       {ShrunkenLog, "signet deploy 2"}}) {
+    GoodFleet fleet;
+    RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
+    run.boards["b"].attendance = {absence, "why"};
+    CHECK(fleet.night(run) == "it was trained without 'b'");
+    REQUIRE(fleet.remedies().size() == 1);
+    CHECK(fleet.remedies()[0].find(words) != std::string::npos);
+    CHECK(fleet.health().absent == Names{"b"});
+  }
+}
+
+TEST_CASE("the usual size of a log ends with a changed job, or when a shrunken one is accepted",
+          "[deployments]") {
+  GoodFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
+  run.boards["b"] = {.attendance = {Absence::ShrunkenLog}, .samples = 18};
+  fleet.night(run);
+  CHECK(fleet.usual_samples("room", 0).at("b") == 1000);
+  CHECK(fleet.usual_samples("room", 1).empty());
+  fleet.accept_logs("room");
+  CHECK((fleet.usual_samples("room", 0) ==
+         std::map<std::string, std::uint64_t>{{"a", 1000}, {"b", 0}, {"c", 1000}}));
+}
+
+TEST_CASE("a run is withheld if the coordinator does not know the fleet's last model",
+          "[deployments]") {
+  GoodFleet fleet;
+  fleet.report("a", {{"room", 900'000, OfferOutcome::Taken, "", RunId{6}, "6"}});
+  fleet.add({{0, "other job", RunId{9}, "9", 9, 10}}, 100);
+  CHECK(fleet.night(GoodFleet::run_of({"a", "b", "c"})) ==
+        "the coordinator does not know the last model of 'a'");
+  fleet.offer(2);
+  CHECK_FALSE(withholding_of(fleet, "room").holds());
 }
 
 TEST_CASE("a rename is no revocation", "[deployments]") {

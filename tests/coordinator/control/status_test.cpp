@@ -281,7 +281,8 @@ TEST_CASE("a round that waits for paused agents shows this", "[coordinator][cont
   const StatusAnswer status = status_of(fixture);
   CHECK(status.votes == 0);
   CHECK(status.answers == 3);
-  CHECK(status.waiting == "waiting for 2 more votes: the quorum is 2; paused: 3 agents");
+  CHECK(status.waiting ==
+        "waiting for 2 more votes: the quorum is 2; paused: 3 agents (ada: too hot (82 C))");
 }
 
 TEST_CASE("a restarted coordinator shows that it waits for known agents",

@@ -1,0 +1,209 @@
+#include "coordinator/control/remedies.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "coordinator/deployment/withholding.hpp"
+
+namespace signet {
+namespace remedies_detail {
+
+struct Words {
+  std::string cause, remedy = {}, command = {};
+};
+
+constexpr const char* kDoctor = "sudo signet-agent doctor";
+
+/// The names for a command line. None needs quotes, but one may begin like an option.
+std::string arguments(const std::vector<std::string>& boards) {
+  const bool has_dash =
+      std::ranges::any_of(boards, [](const auto& name) { return name.starts_with('-'); });
+  std::string text = has_dash ? " --" : "";
+  for (const std::string& board : boards) text += " " + board;
+  return text;
+}
+
+std::string deploy(std::uint64_t run) {
+  return "signet deploy " + std::to_string(run);
+}
+
+std::string lower_agents(std::size_t boards) {
+  return "round.agents = " + std::to_string(boards) + " in the job";
+}
+
+Words of_missing(const Affected& affected, const JobRecord& job) {
+  const std::size_t rest = job.boards.size() - affected.boards.size();
+  const std::string names = few_names(affected.boards);
+  const std::string check = "Check the power and network of " + names + ".";
+  if (rest == 0) return {"missing: " + names, check};
+  return {"missing: " + names,
+          check + (affected.boards.size() == 1 ? " If it is" : " If they are") + " gone for good" +
+              (rest < job.last.boards_min ? ", set " + lower_agents(rest) + ", and run" : ", run"),
+          "signet forget" + arguments(affected.boards)};
+}
+
+Words of_boards(Problem kind, const Affected& affected, const std::string& name,
+                const JobRecord& job) {
+  const std::string names = few_names(affected.boards), on = "On " + names + ", ";
+  const std::string why = " (" + affected.detail.substr(0, affected.detail.find("; ")) + ")";
+  const std::string timer = "the timer signet-retrain@" + name;
+  switch (kind) {
+    case Problem::Absent: return of_missing(affected, job);
+    case Problem::Failed:
+      return {"the model was not taken: " + names,
+              "The reason: " + affected.detail + ". The agent tries again by itself. " + on +
+                  "the details are in",
+              "sudo journalctl -u signet-agent"};
+    case Problem::NoTrainer:
+      return {"no trainer: " + names + why,
+              "If the trainer only needs longer to start, raise round.wait_s in the job. Otherwise "
+              "repair it; on " +
+                  names + ", its error is in",
+              "sudo journalctl -u signet-trainer -u signet-agent"};
+    case Problem::UnfitData:
+      return {"unfit data: " + names,
+              "The reason: " + affected.detail + ". " + on + "correct what this finds", kDoctor};
+    case Problem::ShrunkenLog:
+      return {"a shrunken log: " + names + why,
+              "Put the older rows back on " + names + ". If they are gone for good, run",
+              deploy(job.last.number)};
+    case Problem::TooSlow:
+      return {"too slow: " + names,
+              "Set " + affected.detail + " in the job, so that runs wait for " + names + "."};
+    case Problem::Paused:
+      return {"paused: " + names + why,
+              "Let " + names + " train during the run: move " + timer +
+                  ", or change guest.hours or another guest key in agent.toml." +
+                  (job.last.needs_all
+                       ? " The job's round.withhold_days limits how long models are withheld."
+                       : "")};
+    case Problem::MissesRuns:
+      return {"off for every run of a week: " + names,
+              "Keep " + names + " on during the runs, or move " + timer + "."};
+    case Problem::NotInLastRun: return {"not in the last run: " + names};
+    case Problem::OddData:
+      return {"odd data: " + names,
+              "Check the sensors and units of " + names + ". This names the column",
+              "signet agents"};
+    case Problem::SlowRows:
+      return {"slower rows are left out: " + names,
+              "Add data.interval to the job, with the value of its data.row_interval."};
+    case Problem::NoNewData:
+      return {"no new data for " + affected.detail + ": " + names,
+              on + "restart the program that writes the log."};
+    case Problem::LastingAnomaly:
+      return {"a lasting anomaly: " + names,
+              "Inspect what " + names + " measures. If its state is normal now, run",
+              deploy(job.good_run) + " --new-normal" + arguments(affected.boards)};
+    case Problem::SharedKey:
+      return {"two boards use one key: " + names, "Let the copy join again, with a token from",
+              "signet token"};
+    case Problem::NoModel:
+      return {"no model: " + names, "Put the last good model into use with",
+              deploy(job.good_run) + " --force" + arguments(affected.boards)};
+    case Problem::NotArrived:
+      return {"the model has not arrived: " + names, on + "run",
+              "sudo systemctl restart signet-agent"};
+    case Problem::Declined: return {"several models in a row were declined: " + names};
+    case Problem::OlderAgent:
+      return {"an agent that does not check models: " + names, on + "run",
+              "sudo apt-get install --only-upgrade signet-agent"};
+    case Problem::Inaccurate:
+      return {"worse than the trivial answer: " + names,
+              "Correct wrong values or labels in the log of " + names +
+                  ", if there are any. Then start the job again."};
+    case Problem::Unknown:
+    case Problem::BadRun:
+    case Problem::WaitsForBoards:
+    case Problem::CannotSave: break;
+  }
+  return {to_string(kind)};
+}
+
+bool was_absent(const JobRecord& job, const std::string& board) {
+  const auto found = job.boards.find(board);
+  return found != job.boards.end() && !found->second.attendance.took_part();
+}
+
+bool lacked_a_board(const JobRecord& job) {
+  return std::ranges::any_of(job.boards,
+                             [&job](const auto& one) { return was_absent(job, one.first); });
+}
+
+/// True if the class may return with a board that the run lacked.
+bool may_return(const ClassRecall& lost, const JobRecord& job) {
+  if (!lost.lists_all_boards()) return lacked_a_board(job);
+  return std::ranges::any_of(lost.boards,
+                             [&job](const std::string& board) { return was_absent(job, board); });
+}
+
+Words of_withheld(const std::string& run, const Withholding& why, const JobRecord& job,
+                  bool boards_have_remedy) {
+  constexpr double kDayS = 86400, kUsualDays = 7;
+  if (!why.holds()) return {run + " was withheld"};
+  const std::string cause = run + " is withheld: " + why.text(), accept = deploy(job.last.number);
+  if (!std::ranges::all_of(why.lost,
+                           [&job](const LostClass& one) { return may_return(one.earlier, job); }))
+    return {cause, "Put the rows of the class back on its board. To accept the loss instead, run",
+            accept};
+  if (!why.ahead.empty())
+    return {cause,
+            "This follows a restored backup. Check that no board or class is lacking, then run",
+            accept};
+  if (why.loss_has_risen)
+    return {cause, "Check the boards' data and the job's learning rate, then start the job again."};
+  const auto& days = job.last.withhold_days;
+  if (boards_have_remedy ||
+      static_cast<double>(job.last.time - job.good_time) < days.value_or(kUsualDays) * kDayS)
+    return {cause};
+  if (!days && why.lost.empty())
+    return {
+        cause,
+        "Set round.withhold_days = 7 in the job, so that half of the boards suffice after a week."};
+  return {cause, "Keep more boards on during the runs. To use this model anyway, run", accept};
+}
+
+Words of_failed(const RunResult& run, const JobRecord* job, bool boards_have_remedy) {
+  const std::string cause = "run " + run.id + " has failed";
+  if (boards_have_remedy) return {cause};
+  if (job != nullptr && !job->boards.empty() && job->boards.size() < job->last.boards_min)
+    return {cause, "Add a board, or set " + lower_agents(job->boards.size()) + "."};
+  if (job != nullptr && lacked_a_board(*job))
+    return {cause, "The boards are back. Continue the run with", "signet resume " + run.id};
+  return {cause, "Remove the cause, then start the job again. The cause is shown by",
+          "signet runs"};
+}
+
+}  // namespace remedies_detail
+
+JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::string& name,
+                             const JobRecord& job) {
+  auto [cause, remedy, command] = remedies_detail::of_boards(kind, affected, name, job);
+  if (!affected.needs_action) return {kind, std::move(cause), affected.boards, false};
+  return {kind, std::move(cause), affected.boards, true, std::move(remedy), std::move(command)};
+}
+
+JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
+                          const std::map<Problem, Affected>& boards) {
+  using namespace remedies_detail;
+  const bool boards_have_remedy = std::ranges::any_of(boards, [](const auto& one) {
+    return one.first >= Problem::Absent && one.first <= Problem::MissesRuns &&
+           one.second.needs_action;
+  });
+  const JobRecord* job = deployments.job(run.job);
+  if (job != nullptr && std::to_string(job->last.number) != run.id) job = nullptr;
+  const std::string name = "run " + run.id;
+  auto [cause, remedy, command] =
+      run.state == RunStatus::Failed ? of_failed(run, job, boards_have_remedy)
+      : run.withheld.empty()         ? Words{name + " gave no useful model",
+                                     "Give the boards more data, or change the job as the run's "
+                                             "warning says. Then start it again."}
+      : job == nullptr
+          ? Words{name + " is withheld", "To use its model anyway, run", "signet deploy " + run.id}
+          : of_withheld(name, withholding_of(deployments, run.job), *job, boards_have_remedy);
+  const bool needs_action = boards_have_remedy || !remedy.empty();
+  return {Problem::BadRun, std::move(cause),  {},
+          needs_action,    std::move(remedy), std::move(command)};
+}
+
+}  // namespace signet
