@@ -48,20 +48,21 @@ RankedBoard ranked(const BoardModelsAnswer& board, const std::vector<AgentAnswer
   return one;
 }
 
-/// From the first good run on, the jobs know their boards, and only their problems count.
+/// Once the jobs know their boards, only the problems count that they need action for.
 std::vector<RankedBoard> ranked_boards(const PageSnapshot& snapshot) {
   std::map<std::string_view, Problems> of_jobs;
-  bool has_good_run = false;
+  bool knows_boards = false;
   for (const JobHealth& job : snapshot.status.jobs) {
-    has_good_run = has_good_run || !job.good_run.empty();
+    knows_boards = knows_boards || job.boards > 0 || !job.good_run.empty();
     for (const JobProblem& problem : job.problems)
-      for (const std::string& board : problem.boards) of_jobs[board].insert(problem.kind);
+      for (const std::string& board : problem.boards)
+        if (problem.needs_action) of_jobs[board].insert(problem.kind);
   }
   std::vector<RankedBoard> boards;
   boards.reserve(snapshot.models.size());
   for (const BoardModelsAnswer& board : snapshot.models) {
     boards.push_back(ranked(board, snapshot.agents));
-    if (has_good_run) boards.back().problems = of_jobs[board.name];
+    if (knows_boards) boards.back().problems = of_jobs[board.name];
   }
   return boards;
 }

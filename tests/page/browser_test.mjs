@@ -215,12 +215,12 @@ round = { agents = 2, heartbeat_s = 0.2 }
       writeLog(name, i + 1);
       return fleet.startService(name);
     });
-    await shows(pages, "no-model", "#fleet-list", /(signet \d[^]*No model yet[^]*){3}/);
+    await shows(pages, "no-model", "#fleet-list", /(No model yet[^]*){3}/);
 
     await train("room", "temperature");
     await shows(pages, "good", "#in-use", /room\s+run 1\s+3\s+download/);
     await shows(pages, "good", "#state.good", /finished/);
-    assert.match(await text(page, "#fleet-list"), /attic[^]*room: run 1 since .* · \d+\.\d %/);
+    assert.match(await text(page, "#fleet-list"), /attic[^]*room: run 1, .* old · \d+\.\d %/);
     assert.ok(await page.locator("#classes .table").evaluate((box) => box.scrollWidth <= box.clientWidth), "five classes do not fit a phone");
     const result = await text(page, "#quality .word");
     const matrix = await text(page, "#classes table");
@@ -233,13 +233,16 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await shows(pages, "useless", "#fleet-summary", /1 job needs attention/);
 
     await fleet.signet("deploy", "2", "cellar");
-    await shows(pages, "declined", "#fleet-list li:nth-child(2)", /cellar[^]*room: run 1[^]*Declined run 2: .*[^]*signet deploy 2 cellar --force/);
+    await shows(pages, "declined", "#fleet-list li:nth-child(2)", /cellar[^]*room: run 1[^]*Declined run 2: /);
+    await page.locator("#fleet-list").getByRole("link", { name: "cellar" }).click();
+    await shows({ phone: page }, "declined-board", "#board-models", /signet \d[^]*signet deploy 2 cellar --force/);
+    await page.getByRole("link", { name: /all boards/ }).click();
     await services[2].stop();
     await train("heat", "temperature");
     await shows(pages, "two-jobs", "#in-use", /heat\s+run 3\s+2[^]*room\s+run 1\s+3/);
     await shows(pages, "absent", "#fleet-summary", /1 of 3 boards needs attention\s+1 is not connected$/);
-    assert.match(await text(page, "#fleet-list li:first-child"), /kitchen\s+– not connected[^]*last contact .*\d:\d\d[^]*Run 3 is offered/);
-    await shows(pages, "health", "#health", /^! room: last good run .* ago \(run 1\); run 2 gave no useful model; missing: 'kitchen'.*\s+✓ heat: .*\(run 3\); 2 boards connected/);
+    assert.match(await text(page, "#fleet-list li:first-child"), /kitchen\s+– not connected[^]*Run 3 is offered[^]*Last contact .*\d:\d\d/);
+    await shows(pages, "health", "#health", /^! room needs attention: last good run .* ago \(run 1\); run 2 gave no useful model; missing: 'kitchen'[^]*signet forget kitchen\s+✓ heat: .*\(run 3\); 2 boards connected/);
     const timesListed = () => page.locator(".name:visible", { hasText: "attic" }).count();
     assert.equal(await timesListed(), 1);
     await page.locator("#to-results a").click();
@@ -310,6 +313,41 @@ test("healthy pumps get no warning on the page, night after night", async () => 
     assert.deepEqual(await page.locator(".bad:visible").allInnerTexts(), []);
     assert.deepEqual(page.errors, []);
     if (pictures) await page.screenshot({ path: join(pictures, "pumps.png"), fullPage: true, clip: { x: 0, y: 0, width: 1180, height: 960 } });
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("the first screen of thirty boards has the health, one remedy, and the board that is gone", async () => {
+  const fleet = new Fleet();
+  const names = Array.from({ length: 30 }, (_, i) => `room-${i + 10}`);
+  try {
+    await fleet.startCoordinator(["serve"]);
+    const services = names.map((name, i) => {
+      fleet.write(`${name}.csv`, roomLog({ seed: i + 1 }));
+      return fleet.startService(name);
+    });
+    const job = await fleet.signet("init", `${names[0]}.csv`, "--label", "state", "--name", "rooms", "--agents", "30");
+    fleet.write("job.toml", `round.wait_s = 2\n${job}`);
+    const pages = { phone: await open(fleet.address, { ...phone, viewport: { width: 390, height: 740 } }), laptop: await open(fleet.address, { viewport: { width: 1280, height: 860 } }) };
+    await shows(pages, "thirty-idle", "#fleet-summary", /30 boards connected/);
+    await fleet.signet("start", "job.toml", "--wait", "--rounds", "100");
+    await shows(pages, "thirty", "#health", /^✓ rooms: /);
+    await services[20].stop();
+    await assert.rejects(fleet.signet("start", "job.toml", "--wait", "--rounds", "100"));
+    await shows(pages, "thirty-sick", "#health", /^! rooms needs attention: .* is withheld: .*\s+Check the power .*signet forget room-30$/);
+    for (const page of Object.values(pages)) {
+      const first = page.locator("#fleet-list li:first-child");
+      assert.match(await first.innerText(), /room-30\s+– not connected/);
+      assert.ok((await first.boundingBox()).y < page.viewportSize().height, "the board is not on the first screen");
+      const all = await text(page, "body");
+      assert.equal(all.split("signet forget").length, 2);
+      assert.doesNotMatch(all, /`/);
+      assert.deepEqual(page.errors, []);
+    }
   } catch (error) {
     console.error(fleet.log());
     throw error;

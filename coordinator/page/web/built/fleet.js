@@ -1,11 +1,18 @@
 import { askFleet } from "./data.js";
 import { byId, child, command, downloadLink, link, make, runLink, setText, showAnswer, table, tableRow, update } from "./dom.js";
-import { capital, count, date, number, result, signet } from "./words.js";
+import { capital, count, date, number, result, signet, time } from "./words.js";
 const listedAtFirst = 12;
 const listedPerClick = 100;
 const problemWords = {
     failed: { mood: "bad", one: "has failed", many: "have failed" },
     absent: { mood: "wait", one: "is not connected", many: "are not connected" },
+    no_trainer: { mood: "wait", one: "has no trainer", many: "have no trainer" },
+    unfit_data: { mood: "wait", one: "has unfit data", many: "have unfit data" },
+    shrunken_log: { mood: "wait", one: "has a shrunken log", many: "have shrunken logs" },
+    too_slow: { mood: "wait", one: "is too slow", many: "are too slow" },
+    paused: { mood: "wait", one: "paused during the last run", many: "paused during the last run" },
+    misses_runs: { mood: "wait", one: "has missed every run for a week", many: "have missed every run for a week" },
+    slow_rows: { mood: "wait", one: "has slower rows that are left out", many: "have slower rows that are left out" },
     not_in_last_run: { mood: "wait", one: "was not in the last run", many: "were not in the last run" },
     odd_data: { mood: "wait", one: "has odd data", many: "have odd data" },
     no_new_data: { mood: "wait", one: "has no new data", many: "have no new data" },
@@ -26,9 +33,6 @@ function line(className, ...parts) {
     element.append(...parts);
     return element;
 }
-function advice(problem, text, remedy, words) {
-    return [line(problem === null ? "note" : problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
-}
 function runOf({ id, listed: isListed }) {
     return isListed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
 }
@@ -36,14 +40,14 @@ function inUse(model) {
     const job = make("b", "", model.job === "" ? "" : `${model.job}: `);
     if (model.id === "")
         return line("", job, ["private", "older_agent"].includes(model.state) ? "model not known" : "no model");
-    const about = model.since === null || model.since === 0 ? "" : ` since ${date(model.since)}`;
+    const about = model.since === null || model.since === 0 ? "" : `, ${time(Math.max(0, Date.now() / 1000 - model.since))} old`;
     const score = result(model, []);
-    return line("", job, runOf(model), about, score === "–" ? "" : ` · ${score}`);
+    return line("", job, runOf(model), about, score === "–" ? "" : " · ", make("span", model.problems.includes("inaccurate") ? "bad" : "", score === "–" ? "" : score));
 }
-function offerLines(run, board, { state, offered, reason, problems }) {
+function offerLines({ state, offered, reason }) {
     switch (state) {
-        case "failed": return advice("failed", `Could not take run ${offered}: ${reason}`, "It tries again by itself. Its log, on the board", "journalctl -u signet-agent");
-        case "declined": return advice(problems[0] ?? null, `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
+        case "failed": return [line("bad", `Could not take run ${offered}: ${reason}`)];
+        case "declined": return [line("note", `Declined run ${offered}: ${reason}`)];
         case "pending": return [line("note", `Run ${offered} is offered`)];
         case "unchecked": return [line("note", "The job's first model, saved during its run without a check")];
         case "private": return [line("note", `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`)];
@@ -51,37 +55,32 @@ function offerLines(run, board, { state, offered, reason, problems }) {
         default: return [];
     }
 }
-function liveLines(run, model) {
+function liveLines(model) {
     if (model.live_error === null)
         return [];
     const text = `Live error ${number(model.live_error)}, trivial answer ${number(model.live_trivial_error)} (${count(model.live_forecasts, "forecast")})`;
-    if (!model.problems.includes("inaccurate"))
-        return [line("note", text)];
-    return advice("inaccurate", text, "The trivial answer is better. If the data have changed, train again", signet(run, "start JOB"));
+    return [line(model.problems.includes("inaccurate") ? "wait" : "note", text)];
 }
-function boardLines(run, board) {
-    const contact = board.heard === null ? "has never connected" : board.connected ? "" : `last contact ${date(board.heard)}`;
-    const lines = [line("note", [board.software, contact].filter((part) => part !== "").join(" · "))];
-    if (board.failure !== "")
-        lines.push(...advice("failed", capital(board.failure), "Its log, on the board", "journalctl -u signet-agent"));
-    else if (!board.connected)
-        lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
-    for (const problem of board.problems.filter((one) => !["failed", "absent"].includes(one) && !board.models.some(({ problems }) => problems.includes(one))))
-        lines.push(line(problemWords[problem].mood, `It ${problemWords[problem].one}`));
-    if (board.problems.includes("older_agent"))
-        lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
+function boardLines(board) {
     const models = board.models.filter(({ state }) => state !== "other_data");
+    const lines = models.flatMap((model) => [inUse(model), ...offerLines(model), ...liveLines(model)]);
     if (models.length === 0)
         lines.push(line("note", "No model yet"));
-    return lines.concat(models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
+    if (board.failure !== "" && board.problems.length > 0)
+        lines.push(line("bad", capital(board.failure)));
+    for (const problem of board.problems.filter((one) => !["failed", "absent"].includes(one)))
+        lines.push(line(problemWords[problem].mood, `It ${problemWords[problem].one}`));
+    if (!board.connected)
+        lines.push(line("note", board.heard === null ? "It has never connected" : `Last contact ${date(board.heard)}`));
+    return lines;
 }
 function connection({ connected, problems: [worst] }) {
     return make("span", worst === undefined ? (connected ? "good" : "off") : problemWords[worst].mood, connected ? "● connected" : "– not connected");
 }
-function row(run, board) {
+function row(board) {
     const [item, head] = [make("li"), make("div", "row")];
     head.append(link(`#board/${encodeURIComponent(board.name)}`, board.name, "name"), connection(board));
-    item.append(head, ...boardLines(run, board));
+    item.append(head, ...boardLines(board));
     return item;
 }
 function showSummary({ status }, { total, connected, problems }, isOpen) {
@@ -107,16 +106,19 @@ function showModelsInUse({ in_use: models }) {
     byId("in-use").hidden = rows.length === 0;
     update(byId("in-use"), [table(["job", "in use", "boards", ""], rows)]);
 }
-export function showHealth({ status, earlier }) {
-    const item = (mood, name, text) => {
+export function showHealth(run) {
+    const { status, earlier } = run;
+    const item = (mood, name, text, ...remedies) => {
         const element = make("li");
-        element.append(make("b", mood, `${mood === "good" ? "✓" : mood === "off" ? "–" : "!"} ${name}: `), text);
+        element.append(make("b", mood, `${mood === "good" ? "✓" : mood === "off" ? "–" : "!"} ${name}: `), text, ...remedies);
         return element;
     };
+    const typed = (words) => command(words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words);
+    const remedy = ({ remedy: text, command: words }) => line("remedy", ...text.split("`").map((part, i) => (i % 2 === 0 ? part : typed(part))), ...(words === "" ? [] : [": ", typed(words)]));
     const jobs = [...status.jobs].sort((a, b) => Number(a.healthy) - Number(b.healthy));
     const items = [
         ...status.unknown_boards.map((board) => item("wait", "Unknown board", `${board} is refused; if it is yours, it needs a new token`)),
-        ...jobs.map(({ name, healthy, text, good_run: run }) => item(!healthy ? "wait" : run === "" ? "off" : "good", name, text)),
+        ...jobs.map(({ name, healthy, text, good_run: good, problems }) => item(!healthy ? "wait" : good === "" ? "off" : "good", healthy ? name : `${name} needs attention`, text, ...problems.filter((one) => one.remedy !== "").map(remedy))),
     ];
     byId("health").hidden = earlier || items.length === 0;
     update(byId("health"), items);
@@ -129,7 +131,7 @@ export function showFleet(run, visible, isOpen, lists) {
         return;
     showSummary(run, fleet, isOpen);
     showModelsInUse(fleet);
-    update(byId("fleet-list"), lists ? fleet.boards.map((board) => row(run, board)) : []);
+    update(byId("fleet-list"), lists ? fleet.boards.map(row) : []);
     byId("fleet-list").hidden = !lists || fleet.boards.length === 0;
     byId("fleet-empty").hidden = !lists || fleet.boards.length > 0;
     setText(byId("fleet-empty"), fleet.total === 0 ? "No board has connected yet." : "No board has such a name.");
@@ -140,8 +142,10 @@ export function showFleet(run, visible, isOpen, lists) {
 export function showBoardModels(run, board) {
     const section = byId("board-models");
     section.hidden = board === undefined;
-    if (board !== undefined)
-        update(child(section, "div"), [connection(board), ...boardLines(run, board)]);
+    if (board === undefined)
+        return;
+    const forced = board.models.filter(({ state }) => state === "declined").map(({ offered }) => line("note", `To use run ${offered} anyway: `, command(signet(run, `deploy ${offered} ${board.name} --force`))));
+    update(child(section, "div"), [connection(board), line("note", board.software), ...boardLines(board), ...forced]);
 }
 export async function refreshFleet() {
     const question = () => ({ find: find.value.trim(), count: String(listed) });

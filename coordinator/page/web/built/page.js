@@ -58,7 +58,7 @@ function showWaiting(shown) {
     const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
     if (status.ended !== "" || status.state === "starting") {
         const kept = good || earlier || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
-        say(mood, state, status.ended === state ? "" : status.ended, kept, ...status.slow_boards, rule, nextStep(shown, state));
+        say(mood, state, status.ended === state ? "" : status.ended, kept, ...(status.withheld === "" ? status.slow_boards : []), rule, nextStep(shown, state));
     }
     else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
         const [, what = "", why = ""] = /^(.*?)(?:[:;] (.*))?$/s.exec(status.waiting.replace(/\bagent(?=s?(?:$|[ :;,]))/g, "board")) ?? [];
@@ -92,6 +92,10 @@ function showBoardList(shown, all) {
     const between = isBetweenRuns(shown);
     const hasResults = all.length > 0 && !(between && all.every(({ loss, remarks }) => loss === null && remarks.length === 0));
     const listsFleet = hasFleet(shown) && (!hasResults || location.hash === "#fleet" || (between && location.hash !== "#boards-section"));
+    const place = byId(between && listsFleet ? "fleet-above" : "fleet-below");
+    if (byId("fleet").parentElement !== place)
+        place.append(byId("fleet"));
+    byId("last-run").hidden = place.id !== "fleet-above" || shown.status.state === "idle";
     showBoards(all, !shown.earlier);
     showFleet(shown, hasFleet(shown), !between, listsFleet);
     byId("boards-section").hidden = listsFleet || !hasResults;

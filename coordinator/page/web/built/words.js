@@ -2,6 +2,7 @@ const boardStates = {
     voting: { mood: "good", sign: "●", text: "is voting" },
     ready: { mood: "good", sign: "○", text: "is ready" },
     loading: { mood: "wait", sign: "◔", text: "is loading data" },
+    no_trainer: { mood: "wait", sign: "◔", text: "has no trainer" },
     abstaining: { mood: "wait", sign: "◑", text: "is paused" },
     late: { mood: "bad", sign: "▲", text: "is too slow" },
     lost: { mood: "bad", sign: "✕", text: "is silent" },

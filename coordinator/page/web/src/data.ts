@@ -43,7 +43,7 @@ export interface Status extends Score<"best_"> {
   id: string;
   serving: boolean;
   problem: string;
-  jobs: { name: string; healthy: boolean; text: string; good_run: string }[];
+  jobs: { name: string; healthy: boolean; text: string; good_run: string; problems: { remedy: string; command: string }[] }[];
   unknown_boards: string[];
   slow_boards: string[];
   rule: string;
@@ -184,7 +184,7 @@ export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
 /** Those of a board. */
 export type Problem =
   | "failed" | "absent" | "not_in_last_run" | "odd_data" | "no_new_data" | "lasting_anomaly" | "shared_key" | "no_model" | "not_arrived"
-  | "declined" | "older_agent" | "inaccurate";
+  | "declined" | "older_agent" | "inaccurate" | "no_trainer" | "unfit_data" | "shrunken_log" | "too_slow" | "paused" | "misses_runs" | "slow_rows";
 
 export interface FleetModel extends Score {
   job: string;

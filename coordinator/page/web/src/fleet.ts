@@ -1,13 +1,20 @@
 // The boards of the fleet with their models. The coordinator ranks them, and only sends those that are listed.
 import { askFleet, type Fleet, type FleetBoard, type FleetModel, type Problem, type Run } from "./data.js";
 import { byId, child, command, downloadLink, link, make, runLink, setText, showAnswer, table, tableRow, update } from "./dom.js";
-import { capital, count, date, number, result, signet, type Mood } from "./words.js";
+import { capital, count, date, number, result, signet, time, type Mood } from "./words.js";
 
 const listedAtFirst = 12;
 const listedPerClick = 100;
 const problemWords: Record<Problem, { mood: Mood; one: string; many: string }> = {
   failed: { mood: "bad", one: "has failed", many: "have failed" },
   absent: { mood: "wait", one: "is not connected", many: "are not connected" },
+  no_trainer: { mood: "wait", one: "has no trainer", many: "have no trainer" },
+  unfit_data: { mood: "wait", one: "has unfit data", many: "have unfit data" },
+  shrunken_log: { mood: "wait", one: "has a shrunken log", many: "have shrunken logs" },
+  too_slow: { mood: "wait", one: "is too slow", many: "are too slow" },
+  paused: { mood: "wait", one: "paused during the last run", many: "paused during the last run" },
+  misses_runs: { mood: "wait", one: "has missed every run for a week", many: "have missed every run for a week" },
+  slow_rows: { mood: "wait", one: "has slower rows that are left out", many: "have slower rows that are left out" },
   not_in_last_run: { mood: "wait", one: "was not in the last run", many: "were not in the last run" },
   odd_data: { mood: "wait", one: "has odd data", many: "have odd data" },
   no_new_data: { mood: "wait", one: "has no new data", many: "have no new data" },
@@ -31,11 +38,6 @@ function line(className: string, ...parts: (string | HTMLElement)[]): HTMLElemen
   return element;
 }
 
-/** A problem, and the command that helps. */
-function advice(problem: Problem | null, text: string, remedy: string, words: string): HTMLElement[] {
-  return [line(problem === null ? "note" : problemWords[problem].mood, text), line("note", `${remedy}: `, command(words))];
-}
-
 function runOf({ id, listed: isListed }: { id: string; listed: boolean }): HTMLElement {
   return isListed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
 }
@@ -43,15 +45,15 @@ function runOf({ id, listed: isListed }: { id: string; listed: boolean }): HTMLE
 function inUse(model: FleetModel): HTMLElement {
   const job = make("b", "", model.job === "" ? "" : `${model.job}: `);
   if (model.id === "") return line("", job, ["private", "older_agent"].includes(model.state) ? "model not known" : "no model");
-  const about = model.since === null || model.since === 0 ? "" : ` since ${date(model.since)}`;
+  const about = model.since === null || model.since === 0 ? "" : `, ${time(Math.max(0, Date.now() / 1000 - model.since))} old`;
   const score = result(model, []);
-  return line("", job, runOf(model), about, score === "–" ? "" : ` · ${score}`);
+  return line("", job, runOf(model), about, score === "–" ? "" : " · ", make("span", model.problems.includes("inaccurate") ? "bad" : "", score === "–" ? "" : score));
 }
 
-function offerLines(run: Run, board: string, { state, offered, reason, problems }: FleetModel): HTMLElement[] {
+function offerLines({ state, offered, reason }: FleetModel): HTMLElement[] {
   switch (state) {
-    case "failed": return advice("failed", `Could not take run ${offered}: ${reason}`, "It tries again by itself. Its log, on the board", "journalctl -u signet-agent");
-    case "declined": return advice(problems[0] ?? null, `Declined run ${offered}: ${reason}`, "To use that model anyway", signet(run, `deploy ${offered} ${board} --force`));
+    case "failed": return [line("bad", `Could not take run ${offered}: ${reason}`)];
+    case "declined": return [line("note", `Declined run ${offered}: ${reason}`)];
     case "pending": return [line("note", `Run ${offered} is offered`)];
     case "unchecked": return [line("note", "The job's first model, saved during its run without a check")];
     case "private": return [line("note", `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`)];
@@ -60,26 +62,22 @@ function offerLines(run: Run, board: string, { state, offered, reason, problems 
   }
 }
 
-function liveLines(run: Run, model: FleetModel): HTMLElement[] {
+function liveLines(model: FleetModel): HTMLElement[] {
   if (model.live_error === null) return [];
   const text = `Live error ${number(model.live_error)}, trivial answer ${number(model.live_trivial_error)} (${count(model.live_forecasts, "forecast")})`;
-  if (!model.problems.includes("inaccurate")) return [line("note", text)];
-  return advice("inaccurate", text, "The trivial answer is better. If the data have changed, train again", signet(run, "start JOB"));
+  return [line(model.problems.includes("inaccurate") ? "wait" : "note", text)];
 }
 
-function boardLines(run: Run, board: FleetBoard): HTMLElement[] {
-  const contact = board.heard === null ? "has never connected" : board.connected ? "" : `last contact ${date(board.heard)}`;
-  const lines = [line("note", [board.software, contact].filter((part) => part !== "").join(" · "))];
-  if (board.failure !== "") lines.push(...advice("failed", capital(board.failure), "Its log, on the board", "journalctl -u signet-agent"));
-  else if (!board.connected) lines.push(line("note", "Check its power and network. On the board: ", command("sudo signet-agent doctor")));
-  // The lines of its models explain their own problems.
-  for (const problem of board.problems.filter((one) => !["failed", "absent"].includes(one) && !board.models.some(({ problems }) => problems.includes(one))))
-    lines.push(line(problemWords[problem].mood, `It ${problemWords[problem].one}`));
-  if (board.problems.includes("older_agent"))
-    lines.push(...advice("older_agent", "Older agent: it uses the last model of each of its runs without a check", "On the board", "sudo apt-get install --only-upgrade signet-agent"));
+/** The facts about a board. The remedies stand once, with the health of its job. */
+function boardLines(board: FleetBoard): HTMLElement[] {
   const models = board.models.filter(({ state }) => state !== "other_data");
+  const lines = models.flatMap((model) => [inUse(model), ...offerLines(model), ...liveLines(model)]);
   if (models.length === 0) lines.push(line("note", "No model yet"));
-  return lines.concat(models.flatMap((model) => [inUse(model), ...offerLines(run, board.name, model), ...liveLines(run, model)]));
+  if (board.failure !== "" && board.problems.length > 0) lines.push(line("bad", capital(board.failure)));
+  for (const problem of board.problems.filter((one) => !["failed", "absent"].includes(one)))
+    lines.push(line(problemWords[problem].mood, `It ${problemWords[problem].one}`));
+  if (!board.connected) lines.push(line("note", board.heard === null ? "It has never connected" : `Last contact ${date(board.heard)}`));
+  return lines;
 }
 
 /** A connected board is only green if it has no problem. */
@@ -87,10 +85,10 @@ function connection({ connected, problems: [worst] }: FleetBoard): HTMLElement {
   return make("span", worst === undefined ? (connected ? "good" : "off") : problemWords[worst].mood, connected ? "● connected" : "– not connected");
 }
 
-function row(run: Run, board: FleetBoard): HTMLElement {
+function row(board: FleetBoard): HTMLElement {
   const [item, head] = [make("li"), make("div", "row")];
   head.append(link(`#board/${encodeURIComponent(board.name)}`, board.name, "name"), connection(board));
-  item.append(head, ...boardLines(run, board));
+  item.append(head, ...boardLines(board));
   return item;
 }
 
@@ -116,17 +114,23 @@ function showModelsInUse({ in_use: models }: Fleet): void {
   update(byId("in-use"), [table(["job", "in use", "boards", ""], rows)]);
 }
 
-/** One line for each job, and for each board whose key is not known; those that need attention first. */
-export function showHealth({ status, earlier }: Run): void {
-  const item = (mood: Mood, name: string, text: string) => {
+/** The state and the remedies of each job, and each board whose key is not known; those that need attention first. */
+export function showHealth(run: Run): void {
+  const { status, earlier } = run;
+  const item = (mood: Mood, name: string, text: string, ...remedies: HTMLElement[]) => {
     const element = make("li");
-    element.append(make("b", mood, `${mood === "good" ? "✓" : mood === "off" ? "–" : "!"} ${name}: `), text);
+    element.append(make("b", mood, `${mood === "good" ? "✓" : mood === "off" ? "–" : "!"} ${name}: `), text, ...remedies);
     return element;
   };
+  const typed = (words: string) => command(words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words);
+  // A board's own reason may name a command too.
+  const remedy = ({ remedy: text, command: words }: { remedy: string; command: string }) =>
+    line("remedy", ...text.split("`").map((part, i) => (i % 2 === 0 ? part : typed(part))), ...(words === "" ? [] : [": ", typed(words)]));
   const jobs = [...status.jobs].sort((a, b) => Number(a.healthy) - Number(b.healthy));
   const items = [
     ...status.unknown_boards.map((board) => item("wait", "Unknown board", `${board} is refused; if it is yours, it needs a new token`)),
-    ...jobs.map(({ name, healthy, text, good_run: run }) => item(!healthy ? "wait" : run === "" ? "off" : "good", name, text)),
+    ...jobs.map(({ name, healthy, text, good_run: good, problems }) =>
+      item(!healthy ? "wait" : good === "" ? "off" : "good", healthy ? name : `${name} needs attention`, text, ...problems.filter((one) => one.remedy !== "").map(remedy))),
   ];
   byId("health").hidden = earlier || items.length === 0;
   update(byId("health"), items);
@@ -139,7 +143,7 @@ export function showFleet(run: Run, visible: boolean, isOpen: boolean, lists: bo
   if (!visible || fleet === null) return;
   showSummary(run, fleet, isOpen);
   showModelsInUse(fleet);
-  update(byId("fleet-list"), lists ? fleet.boards.map((board) => row(run, board)) : []);
+  update(byId("fleet-list"), lists ? fleet.boards.map(row) : []);
   byId("fleet-list").hidden = !lists || fleet.boards.length === 0;
   byId("fleet-empty").hidden = !lists || fleet.boards.length > 0;
   setText(byId("fleet-empty"), fleet.total === 0 ? "No board has connected yet." : "No board has such a name.");
@@ -152,7 +156,9 @@ export function showFleet(run: Run, visible: boolean, isOpen: boolean, lists: bo
 export function showBoardModels(run: Run, board: FleetBoard | undefined): void {
   const section = byId("board-models");
   section.hidden = board === undefined;
-  if (board !== undefined) update(child(section, "div"), [connection(board), ...boardLines(run, board)]);
+  if (board === undefined) return;
+  const forced = board.models.filter(({ state }) => state === "declined").map(({ offered }) => line("note", `To use run ${offered} anyway: `, command(signet(run, `deploy ${offered} ${board.name} --force`))));
+  update(child(section, "div"), [connection(board), line("note", board.software), ...boardLines(board), ...forced]);
 }
 
 /** Throws NoAnswer. */
