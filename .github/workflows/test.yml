@@ -44,7 +44,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [default, asan, tsan, attacks, mutants, boards, release]
+        group: [default, asan, tsan, attacks, mutants, boards, nights, release]
     env:
       CCACHE_DIR: /var/cache/ccache
       CCACHE_MAXSIZE: 1G

@@ -26,7 +26,7 @@ class Absence(FleetCase):
     command = ("serve",)
 
     def health(self, job="j"):
-        return next(one for one in self.fleet.ask("status")["jobs"] if one["name"] == job)
+        return self.fleet.health(job)
 
     def restart(self, between=lambda: None):
         self.fleet.coordinator.stop()
@@ -38,7 +38,7 @@ class Absence(FleetCase):
         self.assertRegex(self.train(BRIEF), r"\nj: last good run \d+ s ago \(run 1\); 3 boards connected\n$")
         self.fleet.switch_off("c")
         self.assertRegex(self.train(BRIEF), r"\nthe run lacked 'c', so its model may not know .*"
-                                            r"\nj needs attention: .*\(run 2\); missing: 'c'\n$")
+                                            r"\nj needs attention: .*\(run 2\); missing: 'c'\n.*`signet forget c`\n$")
         self.assertIn("it needs 3 boards, and had 2", self.train(BRIEF, code=FAILED, options=("--agents", "3")))
         self.fleet.switch_off("b")
         self.assertIn("round.wait_s; missing: 'b', 'c'", self.train(BRIEF, code=FAILED))
@@ -63,8 +63,8 @@ class Absence(FleetCase):
         self.assertIn({"name": "party", "samples": 0, "accuracy": None, "taken_for": ""},
                       self.fleet.ask("status")["holdout_classes"])
         write(self.fleet.log("b"), rows(600, 1))
-        lost = "is withheld: the class 'party' of 'b' is absent; `signet deploy 2` accepts this loss for good"
-        self.assertEqual(self.train(code=USELESS).count(lost), 2)
+        lost = "is withheld: the class 'party' of 'b' is absent"
+        self.assertEqual(self.train(code=USELESS).count(lost), 1)
         self.restart()
         self.assertIn(lost, self.health()["text"])
         listed = {"data.classes": '["empty", "quiet", "busy", "party"]'}
@@ -92,6 +92,8 @@ class Absence(FleetCase):
             self.assertIsNone(first.poll())
             self.fleet.switch_on("a")
             self.assertEqual(first.wait(), 0)
+        self.assertNotRegex(self.fleet.signet("models").stdout + self.fleet.signet("agents").stdout,
+                            "other data|declined the job")
         self.assertEqual([(job["good_run"], job["healthy"]) for job in self.fleet.ask("status")["jobs"]],
                          [("2", True), ("3", True)])
 

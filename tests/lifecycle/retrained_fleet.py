@@ -6,9 +6,11 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 from typing import Any
 
 from processes import LONG_S, Daemon, environment, require, wait_for
+from slow_link import SlowLink
 
 sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "support"))
 from ports import free_ports  # noqa: E402
@@ -75,6 +77,7 @@ class RetrainedFleet:
         self.programs, self.folder, self.keys, self.command = programs, folder, keys, command
         self.address = f"tcp://127.0.0.1:{free_ports()}"
         self.agents: dict[str, Service] = {}
+        self.links: list[SlowLink] = []
         os.makedirs(self.path("logs"))
         write(self.path("coordinator.toml"), f'{configuration}\nlisten = "{self.address}"\npage = ""\n'
               f'encryption = "{"on" if keys else "auto"}"\n')
@@ -98,6 +101,8 @@ class RetrainedFleet:
         for service in [*self.agents.values(), self.coordinator]:
             if service is not None:
                 service.stop(signal.SIGKILL)
+        for link in self.links:
+            link.close()
 
     def begin(self, *arguments: str) -> "subprocess.Popen[str]":
         return subprocess.Popen([self.program("signet"), *arguments], cwd=self.folder, env=environment(self.folder),
@@ -141,6 +146,33 @@ class RetrainedFleet:
 
     def switch_off(self, board: str) -> None:
         self.agents.pop(board).stop()
+
+    def restart(self, board: str, paused: bool = False, delay_s: float = 0) -> None:
+        """Starts a board without a key again: outside its training hours, behind a slow link, or as usual."""
+        self.switch_off(board)
+        address, hour = self.address, (time.localtime().tm_hour + 12) % 24
+        if delay_s:
+            self.links.append(SlowLink(delay_s))
+            self.links[-1].port, address = int(address.rpartition(":")[2]), self.links[-1].address
+        hours = f'guest.hours = "{hour:02}:00-{hour:02}:30"' if paused else ""
+        write(self.path(board, "agent.toml"),
+              f'name = "{board}"\ncoordinator = "{address}"\ndata.path = "{self.log(board)}"\n{hours}\n')
+        self.switch_on(board)
+
+    def pass_days(self, days: int) -> None:
+        """Makes the coordinator's record of its jobs so much older."""
+        assert self.coordinator is not None
+        self.coordinator.stop()
+        record = json.loads(content(self.path("signet.deployments")))
+        for job in record["jobs"]:
+            for times in job, job.get("last_run", {}), *job.get("board_details", {}).values():
+                times.update({key: times[key] - days * 86400
+                              for key in ("good_time", "time", "absent_since") if times.get(key)})
+        write(self.path("signet.deployments"), json.dumps(record))
+        self.serve()
+
+    def health(self, job: str = "j") -> Any:
+        return next(one for one in json.loads(self.signet("status", "--json").stdout)["jobs"] if one["name"] == job)
 
     def await_boards(self) -> None:
         def are_idle() -> bool:

@@ -12,7 +12,8 @@ class SlowLink:
     """Gives boards one address for all coordinators, which choose their own ports. It delays their answers, so that
     a run needs little processor time while the test waits."""
 
-    def __init__(self) -> None:
+    def __init__(self, delay_s: float = DELAY_S) -> None:
+        self.delay_s = delay_s
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.address = f"tcp://127.0.0.1:{self.listener.getsockname()[1]}"
         self.port: int | None = None  # of the coordinator; connections wait while there is none
@@ -39,7 +40,7 @@ class SlowLink:
                 coordinator.connect(("127.0.0.1", port))
                 upward = threading.Thread(target=carry, args=(board, coordinator, 0), daemon=True)
                 upward.start()
-                carry(coordinator, board, DELAY_S)
+                carry(coordinator, board, self.delay_s)
                 upward.join()
 
 

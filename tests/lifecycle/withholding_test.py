@@ -6,11 +6,10 @@
 import os
 import shutil
 import sys
-import time
 
 from processes import wait_for
 from retrained_fleet import content, write
-from retraining_test import USELESS, WEAK, FleetCase, main, rows
+from retraining_test import TOO_SLOW, USELESS, WEAK, FleetCase, main, rows
 
 ALL = {"round.agents": "3", "round.retrain_share": '"all"', "round.wait_s": "2", "round.silence_s": "2",
        "round.heartbeat_s": "0.25", "round.deadline_min_s": "0.3"}
@@ -21,7 +20,7 @@ class Withholding(FleetCase):
     command = ("serve",)
 
     def health(self):
-        return self.fleet.ask("status")["jobs"][0]
+        return self.fleet.health()
 
     def test_a_run_without_a_board_is_withheld_until_all_boards_get_it(self):
         self.open("a", "b", "c")
@@ -29,10 +28,10 @@ class Withholding(FleetCase):
         self.fleet.switch_off("c")
         write(self.fleet.log("b"), rows(1500, "b", wrong=0.6))
         text = self.train(ALL, code=USELESS)
-        self.assertRegex(text, "trained without 'c'; `signet deploy 2`.*`signet forget c`.*retrain_share")
+        self.assertRegex(text, "trained without 'c'; missing: 'c'\n.*`signet forget c`\n$")
         self.assertEqual(self.states(), {"a": ("current", "1"), "b": ("current", "1")})
         wait_for("the present result", lambda: self.fleet.models()["b"]["accuracy"] < 0.7, 0.05)
-        self.assertRegex(self.health()["text"], r"the model in use is worst on 'b', with [56]\d %; missing: 'c'$")
+        self.assertRegex(self.health()["text"], r"run 2 is withheld: it was trained without 'c'; missing: 'c'$")
         self.fleet.ask("deploy", "2", "a")
         self.assertEqual([one["problem"] for one in self.health()["problems"]], ["bad_run", "absent"])
         self.fleet.ask("deploy", "2")
@@ -40,7 +39,7 @@ class Withholding(FleetCase):
         self.fleet.ask("forget", "c")
         self.train(ALL)
 
-    def test_a_board_that_is_lost_midway_is_absent_and_one_that_pauses_is_not(self):
+    def test_a_board_that_is_lost_midway_or_pauses_throughout_is_absent(self):
         self.open("a", "b", "c")
         self.train(ALL)
         self.write_job(ALL, {"stop.rounds": "100000000", "stop.wall_time_s": "3"})
@@ -48,11 +47,20 @@ class Withholding(FleetCase):
             wait_for("rounds", lambda: self.fleet.ask("status")["state"] == "collecting", 0.02)
             self.fleet.switch_off("c")
             self.assertIn("it was trained without 'c'", waiting.stdout.read())
-        os.remove(self.fleet.path("c", "agent.toml"))
-        hour = (time.localtime().tm_hour + 12) % 24
-        self.fleet.switch_on("c", f'guest.hours = "{hour:02}:00-{hour:02}:30"')
-        self.train(ALL)
-        self.assertIn("'c' missed 200 of 200 rounds", self.fleet.ask("status")["slow_boards"])
+        self.fleet.switch_on("c")
+        self.fleet.restart("c", paused=True)
+        self.assertIn("it was trained without 'c'; paused: 'c'", self.train(ALL, code=USELESS))
+        self.assertEqual(self.states(), dict.fromkeys("abc", ("current", "1")))
+        self.assertIn("the run lacked 'c' (paused)", self.train(ALL, {"round.withhold_days": "0"}))
+        self.assertEqual(self.fleet.decisions()["c"]["offered"], "4")
+
+    def test_the_model_in_use_is_scored_only_on_its_own_inputs(self):
+        self.open("a")
+        self.train()
+        before = self.fleet.decisions()["a"]["accuracy"]
+        self.train(TOO_SLOW, {"data.features": '[{ log = "u" }, "level"]'}, code=USELESS)
+        self.fleet.await_boards()
+        self.assertEqual(self.fleet.models()["a"]["accuracy"], before)
 
     def test_the_class_of_a_board_without_held_out_samples_is_guarded(self):
         self.open()
@@ -81,7 +89,7 @@ class Withholding(FleetCase):
         self.add("a", text=rows(1500, 1) + RARE)
         self.train()
         write(self.fleet.log("a"), rows(1500, 2))
-        self.assertIn("copy its rows to a file of their own", self.train(code=USELESS))
+        self.assertIn("Put the rows of the class back", self.train(code=USELESS))
         write(folder + "/rare.csv", "u,level,state\n" + RARE)
         self.train()
         self.assertIn("party", self.fleet.signet("predict", self.fleet.model("a"), folder + "/rare.csv").stdout)

@@ -2,7 +2,8 @@
 """Retrains a fleet of real processes every week, with seeded faults, and checks the boards' models.
 
 Each model must be as good as a new one of all boards' rows, unless the health line says why not, and no board may lose
-what it has learned. Odd seeds play the jobs that version 0.4 wrote.
+what it has learned. Seeds 0 to 8 play each kind of job as `init` writes it,
+9 to 17 as version 0.4 wrote it, and so on.
 
     tests/lifecycle/year_test.py build/dev                          the short form, and that it can fail
     tests/lifecycle/year_test.py build/dev --seeds 1-20 --weeks 52  a year for each seed"""
@@ -10,7 +11,6 @@ what it has learned. Odd seeds play the jobs that version 0.4 wrote.
 import argparse
 import collections
 import glob
-import json
 import os
 import random
 import re
@@ -28,11 +28,16 @@ from lifecycle_test import become_ordinary_user, copy_programs, seed_range
 from processes import Daemon, require, wait_for
 from retrained_fleet import RetrainedFleet, content, labels, write
 from year_score import WORSE, Scorer
-from year_world import KINDS, OPTIONS, WEEKS_KEPT, World, in_wrong_unit, job_of, write_log, write_logs
+from year_world import (KINDS, OPTIONS, WEEKS_KEPT, World, changed, in_wrong_unit, job_of, write_log, write_logs,
+                        write_start)
 
 PYTHON = Path(__file__).resolve().parents[2] / "python"
 EVENTS = ("away", "stall", "new card", "new log", "wrong unit", "liars", "stop", "kills", "new board",
-          "repaired unit")
+          "repaired unit", "changed job")
+# Events in which a connected board takes no part, and the problem that the job's health must name.
+CONNECTED = {"pause": "paused", "slow": "too_slow", "restarted log": "shrunken_log", "early crash": "no_trainer",
+             "late crash": "no_trainer"}
+ABSENCES = ("away", *CONNECTED)
 NO_COORDINATOR, FAILED, STOPPED, USELESS = 6, 8, 10, 12
 NEW_MODEL_EVERY = 3  # weeks
 FIRST_WEEK = max(WEEKS_KEPT.values())
@@ -42,16 +47,22 @@ class Year:
     def __init__(self, programs, seed, weeks, compares):
         self.dice = random.Random(seed)
         self.kind = KINDS[seed % len(KINDS)]
-        self.is_older = seed % 2 == 1
+        self.is_older = seed // len(KINDS) % 2 == 1
         self.world = World(self.kind, seed)
-        trainer = ("--trainer", f"OPENBLAS_NUM_THREADS=1 {sys.executable} {programs}/line.py")
+        trainer = ("--trainer", f"OPENBLAS_NUM_THREADS=1 {sys.executable} {programs}/own_parameter.py")
         self.fleet = RetrainedFleet(programs, tempfile.mkdtemp(prefix=f"seed-{seed}-", dir=programs), "keep_runs = 3",
                                     command=("serve", *trainer) if self.kind == "external" else ("serve",))
         self.scorer = Scorer(self.fleet, self.world)
-        self.weeks, self.compares = weeks, compares
+        # Trainers have no log, and private boards do not tell its size.
+        unfit = {"external": ["restarted log"], "private": ["restarted log", "early crash", "late crash"]}
+        self.events = [one for one in (*EVENTS, *CONNECTED)
+                       if one not in unfit.get(self.kind, ["early crash", "late crash"])]
+        self.weeks, self.compares = max(weeks, len(self.events) + 3), compares
+        self.job = ""
         self.history = {}  # the rows of each board, by week
         self.in_use = {}  # the content of each board's model after the last week
         self.errors = {}  # and its error
+        self.parameters = {}  # or, of an external model, the parameters that it knows
         # No rule catches a wrong unit in a board's own log, and a new card has lost the board's own model. Such a
         # board is judged again after the next quiet week with a good run, once its log has three weeks.
         self.excused = set()
@@ -65,9 +76,13 @@ class Year:
         """Each event occurs. A whole year also has a lasting change, and then quiet weeks until the logs are new."""
         change = ["change"] + [""] * FIRST_WEEK + ["settled"] if self.weeks >= 30 else []
         count = self.weeks - len(change) - 3
-        events = list(EVENTS) + [self.dice.choice(EVENTS + ("",) * 9) for _ in range(count - len(EVENTS))]
+        events = self.events + [self.dice.choice(self.events + [""] * 12) for _ in range(count - len(self.events))]
         self.dice.shuffle(events)
+        # A quiet week comes first, because a job that differs from the last good one accepts a smaller log.
+        events = [one for event in events for one in (["", event] if event == "restarted log" else [event])]
+        self.weeks += len(events) - count
         at = self.dice.randrange(count // 2, count + 1)
+        at += events[at:at + 1] == ["restarted log"]
         return [""] + events[:at] + change + events[at:] + ["", ""]
 
     def write_job(self):
@@ -76,10 +91,9 @@ class Year:
             write_log(self.fleet.path("boards", board + ".csv"), [row for rows in weeks for row in rows])
         written = self.fleet.signet("init", "boards", "--name", "j", *OPTIONS.get(self.kind, ["--target", "y"]))
         require(written.returncode == 0, written.stderr)
-        write(self.fleet.path("job.toml"), job_of(self.kind, written.stdout, self.is_older))
-        header = json.dumps({"parameters": {"dtype": "F32", "shape": [3], "data_offsets": [0, 12]}}).encode()
-        Path(self.fleet.path("start.safetensors")).write_bytes(
-            struct.pack("<Q", len(header)) + header + struct.pack("<3f", 1, 1, -1))
+        self.job = job_of(self.kind, written.stdout, self.is_older)
+        write(self.fleet.path("job.toml"), self.job)
+        write_start(self.fleet.path("start.safetensors"))
 
     def rows(self, board, week, is_first):
         """A board's first anomaly model needs normal rows."""
@@ -102,6 +116,8 @@ class Year:
             if event == "change" and self.kind == "anomalies":
                 self.accept_new_normal()
             self.check_models(event, offered)
+            if event in ("pause", "slow"):
+                self.fleet.restart("medium")
             first_errors = first_errors or dict(self.errors)
             for board, first in first_errors.items() if event == "settled" else ():
                 require(self.errors[board] < 2 * first + 0.08,
@@ -111,10 +127,13 @@ class Year:
                 "model.retrain has not acted")
         require(self.counts["replaced"] >= self.weeks, "the boards hardly take new models")
 
+    def problems(self):
+        return {one["problem"]: one for one in self.fleet.health()["problems"]}
+
     def accept_new_normal(self):
         """As the manual says: with logs that have no faults."""
         self.fleet.decisions()
-        require("--new-normal" in self.fleet.ask("status")["jobs"][0]["text"], "the lasting change is not reported")
+        require("lasting_anomaly" in self.problems(), "the lasting change is not reported")
         for board, weeks in self.history.items():
             del weeks[:-1]
             write_logs(self.fleet.log(board), weeks, 1)
@@ -123,7 +142,12 @@ class Year:
     def prepare(self, event):
         if event == "new board" and "late" not in self.history:
             self.history["late"] = [self.rows("late", self.week - back, True) for back in (2, 1)]
-        struck = self.dice.choice(sorted(self.history))
+        # Only this board has seen frost.
+        struck = "medium" if event in CONNECTED else self.dice.choice(sorted(self.history))
+        job = self.job.replace("wait_s = 2\n", "wait_s = 30\n") if event == "slow" else self.job  # to connect
+        write(self.fleet.path("job.toml"), changed(job) if event == "changed job" else job)
+        if event in ("pause", "slow") and struck not in self.fleet.agents:
+            self.fleet.switch_on(struck)
         if event in ("away", "new card") and struck in self.fleet.agents:
             self.fleet.switch_off(struck)
         if event == "new card":
@@ -141,9 +165,15 @@ class Year:
                 weeks = weeks[:-1] + [in_wrong_unit(weeks[-1])]
             if event == "repaired unit" and self.kind not in ("anomalies", "private"):  # These have fixed ranges.
                 weeks = [in_wrong_unit(rows, sensor=True) for rows in weeks]
+            if board == struck and event == "restarted log":  # The older rows are put back a week later.
+                weeks = [weeks[-1][-18:]]
             write_logs(self.fleet.log(board), weeks, 1 + self.week % 2)
+            crash = event.split()[0] if board == struck and event.endswith("crash") else ""
+            write(self.fleet.path(board, "trainer.txt"), f"{list(WEEKS_KEPT).index(board)} {crash}")
             if board not in self.fleet.agents and (board != struck or event != "away"):
                 self.fleet.switch_on(board)
+        if event in ("pause", "slow"):
+            self.fleet.restart(struck, event == "pause", 0.4 if event == "slow" else 0)
         self.fleet.await_boards()
 
     def train(self, event):
@@ -176,6 +206,8 @@ class Year:
         self.counts["continued"] += bool(status.get("continued"))
         if run.returncode in (0, USELESS) and not self.compares:
             self.fleet.ask("deploy", number, "--force")
+        elif event in ("new log", "new card") and self.problems().get("shrunken_log", {}).get("command"):
+            self.fleet.ask("deploy", number)  # The rows are gone for good.
         for index in range(len(liars)):
             self.fleet.signet("forget", f"liar{index}")
         offered = self.fleet.path("runs", number, "offered")
@@ -216,12 +248,16 @@ class Year:
             self.excused = {board for board in self.excused
                             if len(self.history[board]) < min(3, self.world.weeks_kept(board))}
         decisions = self.fleet.decisions()
-        health = self.fleet.ask("status")["jobs"][0]
-        # A board may keep a better model for weeks. The comparison with a new one shows whether it does.
-        is_healthy = all(one["problem"] == "declined" for one in health["problems"])
-        if not event and not is_healthy:
+        health, problems = self.fleet.health(), self.problems()
+        if not event and not health["healthy"]:
             self.complain(event, "a quiet week is not healthy: " + health["text"])
-        is_due = self.week % NEW_MODEL_EVERY == 0 or self.week == FIRST_WEEK + self.weeks - 1 or not health["healthy"]
+        # A few rows are too few for the windows of some jobs.
+        cause = "unfit_data" if event == "restarted log" and "unfit_data" in problems else CONNECTED.get(event)
+        if cause and self.compares and "medium" not in problems.get(cause, {}).get("boards", []):
+            self.complain(event, f"the cause is not named: {health['text']}")
+        # A board may keep a better model for weeks. The comparison with a new one shows whether it does.
+        is_healthy = set(problems) <= {"declined"}
+        is_due = self.week % NEW_MODEL_EVERY == 0 or self.week == FIRST_WEEK + self.weeks - 1 or problems
         # A stopped run is the operator's choice, liars may cost accuracy, and a repaired unit is not in the history.
         compares = is_due and is_healthy and self.kind != "external" and event not in ("stop", "liars", "repaired unit")
         # Private noise has no seed, and the short form must give the same result each time.
@@ -241,8 +277,17 @@ class Year:
                 self.in_old_unit |= {board} if event == "repaired unit" else set()
             if self.kind == "external":  # Signet cannot predict with it.
                 require(not offered or earlier != self.in_use[board], f"{board} has not taken the model")
+                self.check_parameters(board, event)
             elif board not in self.in_old_unit:
                 self.judge(board, event, decision, new.get(board))
+
+    def check_parameters(self, board, event):
+        """A board keeps each parameter that it has learned, unless the job accepts runs without a board."""
+        known = {index for index, value in enumerate(struct.unpack("<4f", self.in_use[board][-16:])) if value > 0.8}
+        require(len(known) >= 3 or self.is_older, f"{board} knows only the parameters {known}")
+        if known < self.parameters.get(board, set()) and not self.is_older:
+            self.complain(event, f"{board} {WORSE} before: it has lost a parameter")
+        self.parameters[board] = known
 
     def judge(self, board, event, decision, new):
         self.scorer.look_at(board, self.week, self.in_use[board])
@@ -251,9 +296,9 @@ class Year:
             self.counts["excused"] += 1
             return
         # With round.retrain_share = 0.5, the run only says what it risks.
-        may_lose = self.is_older and event in ("away", "stall", "kills")
+        may_lose = self.is_older and event in (*ABSENCES, "stall", "kills")
         # Knowledge without a name goes with its rows, as it does for a new model. It must outlast an absence.
-        if self.kind in ("faults", "frost") and event != "away":
+        if self.kind in ("faults", "frost") and event not in ABSENCES:
             self.scorer.best.pop(board, None)
         self.counts["compared"] += bool(new)
         for complaint in (new and self.scorer.against_new(board, new),
@@ -288,7 +333,7 @@ def print_scatter(programs, seed, weeks):
     """Without a fleet: the largest difference between two new models of the same rows."""
     year = Year(programs, seed, weeks, True)
     year.begin_logs()
-    for week in range(FIRST_WEEK, FIRST_WEEK + weeks if year.kind != "external" else 0):
+    for week in range(FIRST_WEEK, FIRST_WEEK + year.weeks if year.kind != "external" else 0):
         year.world.drift(False)
         for board, history in year.history.items():
             history[:] = history[1:] + [year.rows(board, week, False)]
@@ -305,20 +350,20 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("programs")
     parser.add_argument("--seeds", type=seed_range, help="N or FIRST-LAST")
-    parser.add_argument("--weeks", type=int, default=13, help="at least 13")
+    parser.add_argument("--weeks", type=int, default=0, help="default: one for each event, and three quiet ones")
     parser.add_argument("--without-comparison", action="store_true", help="force each run's model on the boards")
     parser.add_argument("--scatter", action="store_true", help="only compare new models with each other")
     parser.add_argument("--jobs", type=int, default=4, help="seeds at a time")
     parser.add_argument("--keep", action="store_true", help="keep the folders of failed seeds")
     options = parser.parse_args()
-    cases = [(seed, not options.without_comparison) for seed in options.seeds or range(len(KINDS))]
+    cases = [(seed, not options.without_comparison) for seed in options.seeds or range(len(KINDS) + 1)]
     must_fail = [] if options.seeds else [(0, False)]
     folder = tempfile.mkdtemp(prefix="signet-year-")
     try:
         copy_programs(options.programs, folder)
         os.chmod(shutil.copy(os.path.join(options.programs, "tests", "faults", "lying_agent"), folder), 0o755)
-        for name in "signet.py", "examples/line.py":
-            shutil.copy(PYTHON / name, folder)
+        for path in PYTHON / "signet.py", Path(__file__).with_name("own_parameter.py"):
+            shutil.copy(path, folder)
         become_ordinary_user(folder)
         with ThreadPoolExecutor(options.jobs) as pool:
             if options.scatter:

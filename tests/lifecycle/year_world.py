@@ -2,10 +2,13 @@
 
 import datetime
 import glob
+import json
 import math
 import os
 import random
 import re
+import struct
+from pathlib import Path
 
 from retrained_fleet import write
 
@@ -27,9 +30,13 @@ PRIVACY = "privacy = { epsilon = 32, ranges = { u = [7, 13], v = [7, 13], w = [7
 EXTERNAL = """name = "j"
 round.agents = 3
 round.retrain_share = "all"
+round.withhold_days = 7
+rate = { controller = "cosine", value = 0.06 }
+training.zero = "abstain"
+vote.tie = "hold"
 [model]
 type = "external"
-parameters = 3
+parameters = 4
 start = "start.safetensors"
 """
 
@@ -42,8 +49,21 @@ def job_of(kind, written, is_older=False):
         job = QUICK.replace("400", "60") + EXTERNAL
     if is_older:
         job = job.replace('retrain_share = "all"', "retrain_share = 0.5")
+        job = re.sub(r"round.withhold_days.*\n", "", job)
         job = job.replace("[model]", '[model]\nretrain = "continue"')
     return (PRIVACY if kind == "private" else "") + job
+
+
+def changed(job):
+    """With more rounds, and another input where the job can take a logarithm."""
+    job = job.replace("stop.rounds = 400", "stop.rounds = 420").replace("stop.rounds = 60", "stop.rounds = 70")
+    return job if re.search("privacy|window|derive", job) else re.sub(r'(features = \[.*)"u"', r'\1{ log = "u" }', job)
+
+
+def write_start(path):
+    """The four zeros from which own_parameter.py begins."""
+    header = json.dumps({"parameters": {"dtype": "F32", "shape": [4], "data_offsets": [0, 16]}}).encode()
+    Path(path).write_bytes(struct.pack("<Q", len(header)) + header + bytes(16))
 
 
 class World:

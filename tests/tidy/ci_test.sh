@@ -70,6 +70,7 @@ declare -A steps=(
   [attacks]='hostile --preset dev --seconds 1,fuzz --seconds 4'
   [mutants]='sim --mutants'
   [boards]='mca --check,bench --preset dev gradients --only-memory --memory-max 52,bench arm armhf armv6 --check,neon armhf'
+  [nights]='nights'
   [release]='build release,build dev test_system,check32')
 asked() { [[ $(paste -sd , "$folder/asked") == "$1" ]] || fail "the steps were: $(<"$folder/asked")"; }
 jobs=$(sed -n 's/^ *group: \[\(.*\)\]$/\1/p' "$here/../../.github/workflows/test.yml" | tr -d ,)

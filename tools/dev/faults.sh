@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./dev kills, netfaults, mdns, faults, hostile, soak: real processes under real faults. Sourced by ./dev, which sets root.
+# ./dev kills, netfaults, mdns, faults, hostile, soak, nights: real processes under real faults. Sourced by ./dev, which sets root.
 : "${root:?}"
 
 # Runs tests/faults/NAME.py with the programs of the bench preset, which are compiled as users run them, or of the
@@ -28,3 +28,15 @@ run_mdns() { run_fault_command mdns '' "$@"; }
 run_faults() { run_fault_command faults 'lying_agent hostile_peer' "$@"; }
 run_hostile() { run_fault_command hostile hostile_peer "$@"; }
 run_soak() { run_fault_command soak '' "$@"; }
+
+# The test suite plays fewer seeds, weeks and nights.
+run_nights() {
+  (($# == 0)) || fail_usage "./dev nights takes no arguments"
+  need_packages_of_preset dev
+  build_preset dev signet-coordinator signet-agent signet lying_agent
+  local tests=$root/tests/lifecycle code=0
+  /usr/bin/python3 -B "$tests/year_test.py" "$root/build/dev" --seeds 0-8 --weeks 52 || code=1
+  /usr/bin/python3 -B "$tests/year_test.py" "$root/build/dev" --seeds 9-17 || code=1
+  /usr/bin/python3 -B "$tests/flaky_fleet_test.py" "$root/build/dev" --nights 40 || code=1
+  return "$code"
+}
