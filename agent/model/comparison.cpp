@@ -10,6 +10,7 @@
 
 #include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
+#include "core/data/places.hpp"
 #include "core/job/job_card.hpp"
 #include "core/model/losses.hpp"
 #include "core/model/network.hpp"
@@ -48,17 +49,10 @@ std::vector<std::string> sorted_classes(const ModelCard& card) {
 /// The output of the model for each label of the data; -1 if it has none.
 std::vector<std::int32_t> outputs_of_labels(const ModelCard& card, const Dataset& data) {
   const std::vector<std::string>& names = data.notes().classes;
-  std::vector<std::int32_t> outputs;
-  for (const std::int32_t label : data.labels()) {
-    if (names.empty() || card.class_names.empty()) {
-      outputs.push_back(label);
-      continue;
-    }
-    const auto found = std::ranges::find(card.class_names, names[static_cast<std::size_t>(label)]);
-    outputs.push_back(found == card.class_names.end()
-                          ? -1
-                          : static_cast<std::int32_t>(found - card.class_names.begin()));
-  }
+  std::vector<std::int32_t> outputs(data.labels().begin(), data.labels().end());
+  if (names.empty() || card.class_names.empty()) return outputs;
+  const auto places = places_in(card.class_names, names);
+  for (std::int32_t& label : outputs) label = places[static_cast<std::size_t>(label)];
   return outputs;
 }
 

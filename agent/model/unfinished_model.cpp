@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/data/dataset.hpp"
+#include "core/data/places.hpp"
 #include "core/export/model_labels.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/files/files.hpp"
@@ -13,8 +14,9 @@ namespace signet {
 namespace {
 
 bool has_sample_of(const Dataset& data, const std::vector<std::string>& classes) {
+  const auto places = places_in(classes, data.notes().classes);
   return std::ranges::any_of(data.labels(), [&](std::int32_t label) {
-    return std::ranges::count(classes, data.notes().classes[static_cast<std::size_t>(label)]) > 0;
+    return places[static_cast<std::size_t>(label)] >= 0;
   });
 }
 

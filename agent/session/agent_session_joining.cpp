@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
 #include "core/data/names.hpp"
+#include "core/data/places.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/network.hpp"
 #include "core/wire/codec.hpp"
@@ -226,8 +227,9 @@ Status AgentSession::check_classes(const std::vector<std::string>& of_run) {
   const std::vector<std::uint32_t>& counts = summary_.class_samples;
   std::vector<std::string> unknown;
   bool trains = false;
-  for (std::size_t c = 0; c < summary_.classes.size(); ++c) {
-    if (std::ranges::find(of_run, summary_.classes[c]) == of_run.end())
+  const auto places = places_in(of_run, summary_.classes);
+  for (std::size_t c = 0; c < places.size(); ++c) {
+    if (places[c] < 0)
       unknown.push_back(summary_.classes[c]);
     else if (counts.empty() || (c < counts.size() && counts[c] > 0))
       trains = true;

@@ -5,6 +5,7 @@
 #include "agent/trainer/learner.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/data/places.hpp"
 
 namespace signet {
 namespace renewal_detail {
@@ -12,8 +13,9 @@ namespace renewal_detail {
 std::vector<std::string> unknown_classes(const Dataset& data,
                                          const std::vector<std::string>& classes) {
   std::vector<std::string> unknown;
-  for (const std::string& name : data.notes().classes)
-    if (std::ranges::count(classes, name) == 0) unknown.push_back(name);
+  const auto places = places_in(classes, data.notes().classes);
+  for (std::size_t c = 0; c < places.size(); ++c)
+    if (places[c] < 0) unknown.push_back(data.notes().classes[c]);
   return unknown;
 }
 

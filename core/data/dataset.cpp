@@ -11,6 +11,7 @@
 #include "core/data/array.hpp"
 #include "core/data/derived/changes.hpp"
 #include "core/data/names.hpp"
+#include "core/data/places.hpp"
 #include "core/data/whitening.hpp"
 
 namespace signet {
@@ -239,15 +240,13 @@ Status Dataset::align_columns(const std::vector<std::string>& columns) {
 
 Status Dataset::align_classes(const std::vector<std::string>& classes) {
   if (classes.empty() || !notes_->classes_gathered || classes == notes_->classes) return {};
-  std::vector<std::int32_t> numbers;
-  for (const std::string& name : notes_->classes) {
-    const auto at = std::ranges::find(classes, name);
-    if (at == classes.end())
-      return Error{ErrorKind::Mismatch,
-                   "the class " + quoted_text(name) + " is not among the run's classes " +
-                       names_text(classes) + "; correct the labels, or start a new run"};
-    numbers.push_back(static_cast<std::int32_t>(at - classes.begin()));
-  }
+  const auto numbers = places_in(classes, notes_->classes);
+  for (std::size_t c = 0; c < numbers.size(); ++c)
+    if (numbers[c] < 0)
+      return Error{ErrorKind::Mismatch, "the class " + quoted_text(notes_->classes[c]) +
+                                            " is not among the run's classes " +
+                                            names_text(classes) +
+                                            "; correct the labels, or start a new run"};
   for (std::int32_t& label : labels_) label = numbers[static_cast<std::size_t>(label)];
   auto notes = std::make_shared<DataNotes>(*notes_);
   notes->classes = classes;
@@ -371,11 +370,11 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
 Dataset Dataset::of_classes(const std::vector<std::string>& classes) const {
   auto notes = std::make_shared<DataNotes>(*notes_);
   notes->classes.clear();
-  std::vector<std::int32_t> numbers;  // -1: ignored
-  for (const std::string& name : notes_->classes) {
-    const bool known = std::ranges::count(classes, name) > 0;
-    numbers.push_back(known ? static_cast<std::int32_t>(notes->classes.size()) : -1);
-    if (known) notes->classes.push_back(name);
+  auto numbers = places_in(classes, notes_->classes);  // -1: ignored
+  for (std::size_t c = 0; c < numbers.size(); ++c) {
+    if (numbers[c] < 0) continue;
+    numbers[c] = static_cast<std::int32_t>(notes->classes.size());
+    notes->classes.push_back(notes_->classes[c]);
   }
   const auto number_of = [&](std::int32_t label) {
     return numbers[static_cast<std::size_t>(label)];

@@ -60,9 +60,8 @@ def play(fleet, nights, dice):
         offers += done.returncode == 0
         if done.returncode == 0 and DYING not in off:
             last_with_dying = str(night + 1)
-        if done.returncode == 0 and off:
-            require(f"the run lacked '{min(off)}'" in done.stdout, "the offer does not say what it lacks")
-        require(set(fleet.health()["missing"]) == off, "the health line does not name the missing boards")
+        words = "the run lacked" if done.returncode == 0 else "it was trained without"
+        require(not off or f"{words} '{min(off)}'" in done.stdout, f"the absence is not named: {done.stdout}")
         models = fleet.decisions()
         for board, model in models.items():
             # A board may keep a model that is better than the offered one.

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """What `signet init` writes at its limits, real processes train. Past a limit, there is a refusal.
 
-    tests/lifecycle/limits_test.py build/dev"""
+    tests/lifecycle/limits_test.py build/dev [Limits | Largest]"""
 
 import datetime
 import json
@@ -32,7 +32,7 @@ def words(count, each, length=1):
     return {**numbers(1), **{f"q{index}": word for index in range(count)}}
 
 
-class Limits(FleetCase):
+class InitCase(FleetCase):
     command = ("serve",)
 
     def init(self, text, *options):
@@ -56,6 +56,8 @@ class Limits(FleetCase):
         self.assertNotIn("unreadable", self.fleet.coordinator.text())
         return self.fleet.signet("runs", "1", "--job").stdout
 
+
+class Limits(InitCase):
     def test_a_thousand_columns_of_words(self):
         self.assertIn("q999", self.trains(table(words(1000, 3), 200)))
 
@@ -84,18 +86,25 @@ class Limits(FleetCase):
     def test_more_classes_than_are_counted(self):
         self.trains(table(numbers(2), 4097 * 5, 4097))
 
-    def test_the_most_classes(self):
-        self.trains(table(numbers(2), 65536 * 5, 65536))
-
-    def test_the_widest_record(self):
-        self.trains(table(numbers(262143), 12))
-
     def test_words_that_no_message_holds_fail_the_run_at_once(self):
         self.open()
         self.add("a", text=table(words(130, 256, 128), 1300))
         categories = json.dumps([f"q{index}" for index in range(130)])
         self.assertIn("more columns or words than a message holds",
                       self.train({"data.label": '"y"', "data.categories": categories}, code=FAILED))
+
+
+class Largest(InitCase):
+    """These take minutes, and run in ./dev nights."""
+
+    def test_the_most_classes(self):
+        self.trains(table(numbers(2), 65536 * 5, 65536))
+
+    def test_the_most_inputs(self):
+        self.trains(table(numbers(65536), 40))
+
+    def test_one_input_more_is_refused(self):
+        self.assertIn("use fewer features", self.init(table(numbers(65537), 40)).stderr)
 
 
 if __name__ == "__main__":

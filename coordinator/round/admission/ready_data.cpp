@@ -1,6 +1,8 @@
 #include "coordinator/round/admission/ready_data.hpp"
 
 #include <algorithm>
+#include <set>
+#include <string_view>
 
 namespace signet {
 
@@ -27,9 +29,11 @@ std::vector<const DataSummary*> ReadyData::others(const Member& member) {
   };
   add_first(all_, [](const DataSummary&) { return true; });
   add_first(with_columns_, [](const DataSummary& data) { return !data.columns.empty(); });
+  std::map<const DataSummary*, std::set<std::string_view>> classes;
   for (auto& entry : by_class_)
-    add_first(entry.second, [&entry](const DataSummary& data) {
-      return std::ranges::find(data.classes, entry.first) != data.classes.end();
+    add_first(entry.second, [&](const DataSummary& data) {
+      const auto own = classes.try_emplace(&data, data.classes.begin(), data.classes.end()).first;
+      return own->second.contains(entry.first);
     });
   std::erase_if(by_class_, [](const auto& entry) { return entry.second.empty(); });
   return found;

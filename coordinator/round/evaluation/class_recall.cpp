@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <string_view>
 #include <utility>
 
 #include "core/data/summary.hpp"
@@ -21,9 +23,8 @@ std::string whole_percent(double share) {
 }
 
 /// "" if the class is kept.
-std::string loss_of(const ClassRecall& earlier, std::span<const ClassRecall> now) {
-  const auto found = std::ranges::find(now, earlier.name, &ClassRecall::name);
-  if (found == now.end()) return "is absent";
+std::string loss_of(const ClassRecall& earlier, const ClassRecall* found) {
+  if (found == nullptr) return "is absent";
   if (!earlier.recall) return "";
   if (!found->recall) return "was no longer measured";
   if (*found->recall >= std::max(kRecallMin, kShareOfEarlierMin * *earlier.recall)) return "";
@@ -58,10 +59,13 @@ std::vector<LostClass> lost_classes(std::span<const ClassRecall> earlier,
                                     std::span<const ClassRecall> now) {
   const bool was_measured =
       std::ranges::any_of(earlier, [](const ClassRecall& one) { return one.recall.has_value(); });
+  std::map<std::string_view, const ClassRecall*> by_name;
+  for (const ClassRecall& one : now) by_name.emplace(one.name, &one);
   std::vector<LostClass> lost;
   for (const ClassRecall& one : earlier) {
     if (was_measured && one.recall.value_or(0) < kKnownRecall) continue;
-    if (std::string how = loss_of(one, now); !how.empty()) lost.push_back({one, std::move(how)});
+    if (std::string how = loss_of(one, by_name[one.name]); !how.empty())
+      lost.push_back({one, std::move(how)});
   }
   return lost;
 }
