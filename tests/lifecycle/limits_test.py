@@ -72,17 +72,6 @@ class Limits(InitCase):
         header, *lines = (line.split(",") for line in table(numbers(4095), 60).splitlines())
         self.trains("".join(json.dumps(dict(zip(header, line))) + "\n" for line in lines))
 
-    def test_4096_sensors(self):
-        dice = random.Random(1)
-        self.trains("time,sensor,value\n" + "".join(
-            f"{START + datetime.timedelta(hours=hour)},s{sensor},{dice.random():.2f}\n"
-            for hour in range(60) for sensor in range(4096)), "--target", "s0")
-
-    def test_a_forecast_of_576_steps(self):
-        dice = random.Random(1)
-        self.trains("time,y\n" + "".join(f"{START + datetime.timedelta(minutes=5 * row)},{dice.random():.2f}\n"
-                                         for row in range(6000)), "--forecast", "y", "--ahead", "5min..48h")
-
     def test_more_classes_than_are_counted(self):
         self.trains(table(numbers(2), 4097 * 5, 4097))
 
@@ -96,6 +85,17 @@ class Limits(InitCase):
 
 class Largest(InitCase):
     """These take minutes, and run in ./dev nights."""
+
+    def test_4096_sensors(self):
+        dice = random.Random(1)
+        self.trains("time,sensor,value\n" + "".join(
+            f"{START + datetime.timedelta(hours=hour)},s{sensor},{dice.random():.2f}\n"
+            for hour in range(60) for sensor in range(4096)), "--target", "s0")
+
+    def test_a_forecast_of_576_steps(self):
+        dice = random.Random(1)
+        self.trains("time,y\n" + "".join(f"{START + datetime.timedelta(minutes=5 * row)},{dice.random():.2f}\n"
+                                         for row in range(6000)), "--forecast", "y", "--ahead", "5min..48h")
 
     def test_the_most_classes(self):
         self.trains(table(numbers(2), 65536 * 5, 65536))

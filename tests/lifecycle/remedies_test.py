@@ -15,7 +15,7 @@ from pathlib import Path
 from processes import wait_for
 from retrained_fleet import content, write
 from retraining_test import FAILED, TOO_SLOW, USELESS, FleetCase, main, rows
-from year_world import EXTERNAL, QUICK, World, write_log, write_start
+from year_world import QUICK, World, job_of, write_log, write_start
 
 ALL = {"round.agents": "2", "round.retrain_share": '"all"', "round.withhold_days": "7", "round.wait_s": "1",
        "round.silence_s": "2", "round.heartbeat_s": "0.25", "round.deadline_min_s": "0.2"}
@@ -172,7 +172,7 @@ class Remedies(FleetCase):
             write(os.path.join(self.folder, name), text)
         self.command = ("serve", "--trainer", f"OPENBLAS_NUM_THREADS=1 {sys.executable} {self.folder}/own_parameter.py")
         self.open("a")
-        write(self.fleet.path("job.toml"), QUICK.replace("400", "60") + EXTERNAL.replace("agents = 3", "agents = 1"))
+        write(self.fleet.path("job.toml"), job_of("external", "").replace("agents = 3", "agents = 1"))
         write_start(self.fleet.path("start.safetensors"))
         for crash in "", "early", "late":
             write(self.fleet.path("a", "trainer.txt"), f"0 {crash}")

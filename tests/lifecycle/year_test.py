@@ -144,7 +144,7 @@ class Year:
             self.history["late"] = [self.rows("late", self.week - back, True) for back in (2, 1)]
         # Only this board has seen frost.
         struck = "medium" if event in CONNECTED else self.dice.choice(sorted(self.history))
-        job = self.job.replace("wait_s = 2\n", "wait_s = 30\n") if event == "slow" else self.job  # to connect
+        job = re.sub(r"wait_s = \d+", "wait_s = 30", self.job) if event == "slow" else self.job  # to connect
         write(self.fleet.path("job.toml"), changed(job) if event == "changed job" else job)
         if event in ("pause", "slow") and struck not in self.fleet.agents:
             self.fleet.switch_on(struck)

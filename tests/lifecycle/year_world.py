@@ -46,7 +46,7 @@ def job_of(kind, written, is_older=False):
     dropped = {"private": "|stop.early|evaluate|time", "no holdout": "|stop.early|evaluate"}.get(kind, "")
     job = QUICK + re.sub(rf"(?m)^(stop.rounds{dropped})[. ].*\n", "", written)
     if kind == "external":
-        job = QUICK.replace("400", "60") + EXTERNAL
+        job = QUICK.replace("400", "60").replace("wait_s = 2", "wait_s = 10") + EXTERNAL  # for Python to start
     if is_older:
         job = job.replace('retrain_share = "all"', "retrain_share = 0.5")
         job = re.sub(r"round.withhold_days.*\n", "", job)

@@ -472,7 +472,7 @@ test("a thousand boards and a million rounds are quick to load and to search", a
     assert.deepEqual((await page.locator("#fleet-list .name").allInnerTexts()).slice(0, 3), ["board-1900", "board-1800", "board-1000"]);
     assert.match(await text(page, "#fleet-summary"), /2 of 1,000 boards need attention/);
     assert.match(await text(page, "#fleet-list li:nth-child(1)"), /Could not take run 1: <b>the board's disk is full<\/b>/);
-    assert.match(await text(page, "#fleet-list li:nth-child(2) p.wait"), /Live error 31, trivial answer 20 \(96 forecasts\)/);
+    assert.match(await text(page, "#fleet-list li:nth-child(2)"), /Live error 31, trivial answer 20 \(96 forecasts\)\s+It loses to the trivial answer/);
     await picture(page, "many");
     await page.locator("#fleet-more").click();
     await soon("more boards", async () => (await page.locator("#fleet-list li").count()) === 112);

@@ -41,7 +41,7 @@ class TwoInputs(torch.nn.Linear):
         return super().forward(torch.cat([left, right], 1)), "more"
 
 
-class OwnLoss(nn.Linear):
+class OwnLoss(torch.nn.Linear):
     """Computes its loss if it gets labels. `pack` makes the outputs of the loss and the logits."""
 
     def __init__(self, pack):
@@ -53,7 +53,7 @@ class OwnLoss(nn.Linear):
         return self.pack(None if labels is None else F.cross_entropy(logits, labels), logits)
 
 
-class Wrapper(nn.Sequential):
+class Wrapper(torch.nn.Sequential):
     def forward(self, *inputs, **named):
         return self[0](*inputs, **named)
 
