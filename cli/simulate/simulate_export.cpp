@@ -16,6 +16,7 @@
 #include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/data_figures.hpp"
 #include "core/predict/evaluation/trained_part.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 #include "core/predict/intervals/held_out_errors.hpp"
 #include "core/predict/predictor.hpp"
 

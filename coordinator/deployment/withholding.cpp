@@ -33,7 +33,7 @@ std::string few_names(const std::vector<std::string>& names) {
 }
 
 std::string Withholding::text() const {
-  const std::string without = absent.empty() ? "" : "it was trained without " + few_names(absent);
+  std::string without = absent.empty() ? "" : "it was trained without " + few_names(absent);
   if (!lost.empty()) {
     const auto& [earlier, how] = lost.front();
     const std::string of =
