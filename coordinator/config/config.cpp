@@ -125,7 +125,8 @@ Keys make_keys() {
        "\"mqtt://signet:password@homeassistant.local:1883\""},
       mqtt_rule(), [](auto& c) -> auto& { return c.mqtt; });
   keys.text(
-      {"data.path", "Folder of the test data; \"\" disables evaluation.",
+      {"data.path",
+       "Folder of the test data. Without it, only a job with evaluate.holdout is evaluated.",
        "\"/usr/share/datasets/fashion-mnist\""},
       config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
   config::add_log_level(keys);

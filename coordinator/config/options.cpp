@@ -54,7 +54,8 @@ void add_machine_options(CommandOptions& run, CoordinatorOptions& options) {
              "File that lists the enrolled boards; default: signet.fleet next to the state file");
   run.option("--page", options.page, "ADDR",
              "Address of the status page: http://HOST:PORT, or \"\" to disable it");
-  run.option("--data", options.data_path, "DIR", "Folder of the test data; default: no evaluation");
+  run.option("--data", options.data_path, "DIR",
+             "Folder of the test data; without it, only a job with evaluate.holdout is evaluated");
   run.option("--export", options.export_path, "FILE",
              "Output file for the model (.safetensors or .onnx); default: next to the state file");
   run.option("--log-level", options.log_level, "LEVEL", "Log level: debug, info, warning or error");
