@@ -141,15 +141,16 @@ void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, Mo
     if (run.round > 0 && (run.state == RunStatus::Done || run.state == RunStatus::Failed))
       last[run.job] = number;
   }
+  const auto recorded = deployments.record().jobs;
   const auto add = [&](const std::string& name, std::uint64_t number, bool is_good) {
     const auto saved = folders.read(number);
     auto run = saved ? attendance_in(*saved, number, folders, models) : saved.error();
     if (!run) return log_warning("run {} cannot be read: {}", number, run.error().message);
     // The record knows which boards were forgotten or renamed since.
-    if (const JobRecord* job = deployments.job(name)) {
+    if (const auto job = recorded.find(name); job != recorded.end()) {
       run->joined.clear();
-      if (is_good) run->run.classes = job->classes;
-      for (const auto& [board, known] : job->boards)
+      if (is_good) run->run.classes = job->second.classes;
+      for (const auto& [board, known] : job->second.boards)
         run->boards.try_emplace(board, BoardInRun{known.attendance, known.odd});
     }
     models.add_run(*run, is_good);

@@ -1,6 +1,7 @@
 """The runs and the boards of tests/golden/v6 with today's programs. Arguments: agent, coordinator, signet."""
 from __future__ import annotations
 
+import json
 import sys
 import unittest
 from pathlib import Path
@@ -20,7 +21,9 @@ PROGRAMS = Programs(*(str(Path(argument).resolve()) for argument in sys.argv[1:]
 class Fleet(GoldenTest):
     def test_the_folder_gives_the_same_answers(self) -> None:
         with copy_fleet(PROGRAMS, GOLDEN) as scene:
-            self.assert_contains(saved_runs(scene), BEFORE["runs"])
+            # A result names its model in the folder's present place.
+            runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
+            self.assert_contains(json.loads(runs), BEFORE["runs"])
             serve_with_keys(scene)
             for question in ("models", "agents"):
                 self.assert_contains(scene.ask(question)[0], BEFORE[question])
