@@ -25,7 +25,7 @@ std::string expiry_text(std::int64_t in_s) {
 std::string token_line(const TokenAnswer& token) {
   std::string line = std::to_string(token.number);
   if (!token.name.empty()) line += "  for " + token.name;
-  if (token.name.empty() && token.uses == 1) line += "  for any one board";
+  if (token.name.empty() && token.uses == 1 && !token.expires_in_s) line += "  for any one board";
   if (token.uses > 1)
     line += "  used by " + std::to_string(token.used) + " of " + counted(token.uses, "board");
   if (token.expires_in_s) line += "  " + expiry_text(*token.expires_in_s);

@@ -81,7 +81,7 @@ TEST_CASE("a withdrawn token is refused", "[system][keys]") {
   KeysScene scene(two_boards());
   auto coordinator = scene.start_and_wait();
   const std::string first = scene.token(), second = scene.token({"--name", "agent-1"});
-  CHECK(scene.ordered({"token", "--list"}) == "1\n2  for agent-1\n");
+  CHECK(scene.ordered({"token", "--list"}) == "1  for any one board\n2  for agent-1\n");
   scene.ordered({"token", "--revoke", "1"});
   auto joining = scene.join(0, first);
   require_exit(scene, joining, 7);
