@@ -327,9 +327,8 @@ class Retraining(FleetCase):
         self.add("b", text=rows(1500, 1, classes=4))
         self.train()
         self.fleet.switch_off("b")
-        self.fleet.ask("forget", "b")
-        self.train(code=USELESS)
-        self.fleet.ask("deploy", "2")
+        self.assertIn("which only this board had", self.fleet.signet("forget", "b").stdout)
+        self.train()
         self.fleet.switch_on("b")
         self.assertRegex(self.fleet.decisions()["b"]["reason"], r"an accuracy of (9\d|100)\.\d % against")
 

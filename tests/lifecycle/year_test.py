@@ -207,7 +207,8 @@ class Year:
         if run.returncode in (0, USELESS) and not self.compares:
             self.fleet.ask("deploy", number, "--force")
         elif event in ("new log", "new card") and self.problems().get("shrunken_log", {}).get("command"):
-            self.fleet.ask("deploy", number)  # The rows are gone for good.
+            if "the class" not in status["withheld"]:  # which returns with the next week's rows
+                self.fleet.ask("deploy", number)  # The rows are gone for good.
         for index in range(len(liars)):
             self.fleet.signet("forget", f"liar{index}")
         offered = self.fleet.path("runs", number, "offered")

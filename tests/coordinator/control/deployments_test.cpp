@@ -202,7 +202,7 @@ struct GoodFleet : Fleet {
     run.run.number = runs.size() + 1;
     run.run.time = calendar;
     add_run(run, false);
-    const std::string why = withholding_of(*this, "room").text();
+    std::string why = withholding_of(*this, "room").text();
     if (why.empty()) add_run(run, true);
     runs.push_back({.id = std::to_string(run.run.number),
                     .job = "room",
