@@ -196,9 +196,7 @@ class OutsideFiles(Workbench):
 
         for place, rules in ("3600,Europe/Vienna", ["file_zone"]), ("0,GMT", []):
             data = self.init(*self.weather_job("cloud_cover", summer=bool(rules), place=place))
-            written = data["known_rules"]
-            assert isinstance(written, list)
-            self.assertEqual(set(written) - {"covered_rows", "preceding_means"}, set(rules))
+            self.assertEqual(list(set(data["known_rules"]) - {"covered_rows", "preceding_means"}), rules)
             self.train("log.csv", 20)
             self.assertEqual(len(set(in_zones())), 1)
         # Earlier jobs keep their rule, which takes the zone of the machine.

@@ -40,7 +40,7 @@ TEST_CASE("a board that gets too hot abstains, is seen to, and votes again when 
   require_soon(scene, [&] { return agent(scene, 0).at("state") == "abstaining"; });
   require_soon(scene, [&] {
     return status(scene).at("waiting").get<std::string>().ends_with(
-           "the quorum is 1; paused: 2 agents (agent-0: too hot (90 C))");
+        "the quorum is 1; paused: 2 agents (agent-0: too hot (90 C))");
   });
   const auto stands = status(scene).at("round").get<std::uint64_t>();
 
