@@ -13,6 +13,8 @@ const { chromium } = createRequire(import.meta.url)("playwright-core");
 const pictures = process.env.SIGNET_PICTURES; // where screenshots go; none: nowhere
 const phone = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true };
 const laptop = { viewport: { width: 1180, height: 860 } };
+// A killed coordinator also breaks the request that is under way.
+const coordinatorAway = /ERR_(CONNECTION_REFUSED|CONNECTION_RESET|SOCKET_NOT_CONNECTED|EMPTY_RESPONSE)/;
 let browser;
 
 before(async () => {
@@ -29,7 +31,7 @@ async function open(address, options = phone) {
   const page = await (await browser.newContext(options)).newPage();
   page.errors = [];
   page.on("console", (message) => {
-    if (message.type() === "error" && !message.text().includes("ERR_CONNECTION_REFUSED")) page.errors.push(message.text());
+    if (message.type() === "error" && !coordinatorAway.test(message.text())) page.errors.push(message.text());
   });
   page.on("pageerror", (error) => page.errors.push(String(error)));
   await page.goto(address);
