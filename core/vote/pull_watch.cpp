@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cmath>
 #include <cstring>
 #include <utility>
 
@@ -13,7 +14,7 @@ namespace signet {
 namespace {
 
 constexpr std::size_t kPullVotersMin = 4, kPullGroupsMin = 8, kPullGroupsMax = 64;
-constexpr double kPullSumMax = 3 * PullWatch::kLimit, kLossRise = 1.1;
+constexpr double kPullSumMax = 3 * PullWatch::kLimit, kLossRise = 0.1;
 
 /// The loss that honest votes lower. A mean with bounds would hide that of a single board.
 double mean_loss_of(std::span<const PullWatch::Voter> voters) {
@@ -72,7 +73,8 @@ std::vector<std::string> PullWatch::add_pulls(std::span<const Voter> voters) {
     auto& [sum, rounds, mean_loss] = entry->second;
     const bool known = sum > kLimit;
     sum = std::min(sum + pulls[j] - usual - tolerance_, known ? kPullSumMax : kLimit);
-    if (!known && sum == kLimit && loss > kLossRise * mean_loss && voters[j].weight < room) {
+    const bool risen = loss - mean_loss > kLossRise * std::abs(mean_loss);
+    if (!known && sum == kLimit && risen && voters[j].weight < room) {
       sum = kPullSumMax;
       room -= voters[j].weight;
       found.push_back(entry->first);

@@ -9,8 +9,8 @@
 namespace signet {
 
 void EarlyEnd::add(std::uint64_t round, double loss, std::uint64_t boards, std::uint64_t every) {
-  // The spacing bounds the number of points.
-  if (from_ > 0 || !std::isfinite(loss) ||
+  // The spacing bounds the number of points. Gains are ratios, which a negative loss does not have.
+  if (from_ > 0 || !std::isfinite(loss) || loss < 0 ||
       (!points_.empty() && round <= points_.back().round + round / 64))
     return;
   if (!points_.empty() && points_.back().boards != boards) points_.clear();

@@ -11,14 +11,15 @@ namespace signet {
 namespace {
 
 /// True if the sums have the right number of classes for this model. Trainers of an external model
-/// do not count single classes.
+/// do not count single classes, and only their loss may be negative.
 bool fits_model(const HoldoutSums& sums, const ModelSpec& model) {
   HoldoutSums usual;
   if (has_accuracy(model.loss) && external_parameters(model) == 0)
     usual.count_classes(model.outputs);
   return sums.class_samples.size() == usual.class_samples.size() &&
          sums.confusion.size() == usual.confusion.size() &&
-         (has_accuracy(model.loss) || sums.correct == 0);
+         (has_accuracy(model.loss) || sums.correct == 0) &&
+         (sums.loss_sum >= 0 || external_parameters(model) > 0);
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ std::optional<double> limited_mean(const std::vector<double>& values,
   if (values.empty()) return std::nullopt;
   double sum = 0, weight = 0;
   for (std::size_t i = 0; i < values.size(); ++i) {
-    sum += weights[i] * std::min(values[i], most);
+    sum += weights[i] * std::clamp(values[i], -most, most);
     weight += weights[i];
   }
   return sum / weight;
@@ -54,8 +54,10 @@ void add_errors(const std::vector<ModelScore>& scores, const std::vector<ModelSc
     const std::vector<double> own = values_of(scores, figure),
                               trivial = values_of(trivials, figure);
     if (own.empty()) continue;
+    std::vector<double> sizes = own;
+    for (double& size : sizes) size = std::abs(size);
     const double most =
-        std::max(kHoldoutLossMost * median_of(own, Middle::Lower),
+        std::max(kHoldoutLossMost * median_of(sizes, Middle::Lower),
                  trivial.empty() ? 0 : kHoldoutTrivialMost * median_of(trivial, Middle::Lower));
     result.score.*figure = limited_mean(own, weights, most);
     result.trivial.*figure = limited_mean(trivial, weights, most);

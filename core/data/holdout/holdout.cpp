@@ -1,6 +1,7 @@
 #include "core/data/holdout/holdout.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <limits>
 #include <numeric>
@@ -247,8 +248,8 @@ void HoldoutSums::add(const HoldoutSums& other) {
 Status check_sums(const HoldoutSums& sums) {
   const std::size_t classes = sums.class_samples.size();
   // Not written as "< 0": a NaN is wrong as well.
-  if (!(sums.loss_sum >= 0 && sums.trivial.loss.value_or(0) >= 0))
-    return untrue("the loss must be a non-negative number");
+  if (!(sums.loss_sum > -HUGE_VAL && sums.trivial.loss.value_or(0) >= 0))
+    return untrue("the loss must be a number, and that of the trivial answer must not be negative");
   if (!(sums.error_sum.value_or(0) >= 0 && sums.trivial.mean_error.value_or(0) >= 0))
     return untrue("the absolute error must be a non-negative number");
   if (sums.samples == 0 || sums.correct > sums.samples)

@@ -11,7 +11,13 @@ namespace signet {
 namespace verdict_detail {
 
 // Smaller changes are not worth a warning: a point of accuracy, a twentieth of the loss.
-constexpr double kAccuracyNoise = 0.01, kLossNoise = 1.05;
+constexpr double kAccuracyNoise = 0.01, kLossNoise = 0.05;
+
+/// The highest loss that is no worse than `loss`, which may be negative.
+double with_noise(double loss) {
+  return loss + kLossNoise * std::abs(loss);
+}
+
 // From this gain in mean recall over a guess, a model has learned to tell classes apart.
 constexpr double kRecallGain = 0.1;
 // A guess is more accurate than the trivial answer by this many standard errors in 1 of 20 cases.
@@ -105,7 +111,7 @@ std::string doubt_of_boards(const Quality& q) {
 
 bool is_worse_than_start(const ModelScore& score, const ModelScore& start) {
   if (score.accuracy && start.accuracy) return *score.accuracy < *start.accuracy - kAccuracyNoise;
-  return score.loss && start.loss && !(*score.loss <= kLossNoise * *start.loss);
+  return score.loss && start.loss && !(*score.loss <= with_noise(*start.loss));
 }
 
 }  // namespace verdict_detail
@@ -130,7 +136,7 @@ bool is_useful(const Quality& quality) {
 bool is_lead_negligible(const ModelScore& best, const Quality& other) {
   constexpr double kErrorShare = 0.01, kSamples = 2;
   const auto is_close = [](std::optional<double> lower, std::optional<double> error) {
-    return lower && error && *error * (1 - kErrorShare) <= *lower;
+    return lower && error && *error - kErrorShare * std::abs(*error) <= *lower;
   };
   const ModelScore& score = other.score;
   if (best.accuracy && score.accuracy) {
@@ -171,10 +177,10 @@ LossCurve::Trend LossCurve::trend() const {
   if (points_.size() < 2) return Trend::Unknown;
   const Point last = points_.back();
   const double lowest = std::ranges::min(points_, {}, &Point::loss).loss;
-  if (last.loss > verdict_detail::kLossNoise * lowest) return Trend::Rising;
+  if (last.loss > verdict_detail::with_noise(lowest)) return Trend::Rising;
   const auto half = std::ranges::lower_bound(points_.begin(), points_.end() - 2, last.round / 2, {},
                                              &Point::round);
-  return verdict_detail::kLossNoise * last.loss < half->loss ? Trend::Falling : Trend::Level;
+  return verdict_detail::with_noise(last.loss) < half->loss ? Trend::Falling : Trend::Level;
 }
 
 std::uint64_t LossCurve::lowest_round() const {

@@ -32,6 +32,8 @@ TEST_CASE("a loss that falls or scatters ends no run", "[coordinator][round]") {
   CHECK(after([](std::uint64_t round) { return 1 / static_cast<double>(round); }).rounds(1500) ==
         1500);
   CHECK(after([](std::uint64_t round) { return round % 100 == 0 ? 1 : 2; }).rounds(1500) == 1500);
+  CHECK(after([](std::uint64_t round) { return -static_cast<double>(round); }).rounds(1500) ==
+        1500);
 }
 
 }  // namespace early_end_test

@@ -220,4 +220,15 @@ TEST_CASE("a renamed agent's judgement stays its own", "[coordinator][round]") {
   CHECK(best.judge(kClassifies, {{"kitchen", board(100, 40)}}) == HoldoutBest::Verdict::NotBetter);
 }
 
+TEST_CASE("losses of both signs are pooled, with a limit on both sides", "[coordinator][round]") {
+  const auto pooled = [](double other_loss) {
+    const BoardHoldouts boards{{"ada", holdout_result_test::board(10, 0, -1)},
+                               {"bob", holdout_result_test::board(10, 0, other_loss)}};
+    return pool_holdouts(LossKind::Reconstruction, boards).score.loss.value_or(0);
+  };
+  CHECK(pooled(-2) == Approx(-1.5));
+  CHECK(pooled(2) == Approx(0.5));
+  CHECK(pooled(-1e30) == Approx((-1 - kHoldoutLossMost) / 2));
+}
+
 }  // namespace signet

@@ -227,7 +227,8 @@ TEST_CASE("sums that cannot be true are refused", "[core][data]") {
   };
   CHECK(refused([](HoldoutSums& s) { s.correct = 7; }));
   CHECK(refused([](HoldoutSums& s) { s.samples = s.correct = 0; }));
-  CHECK(refused([](HoldoutSums& s) { s.loss_sum = -1; }));
+  CHECK_FALSE(refused([](HoldoutSums& s) { s.loss_sum = -1; }));
+  CHECK(refused([](HoldoutSums& s) { s.loss_sum = -std::numeric_limits<double>::infinity(); }));
   CHECK(refused([](HoldoutSums& s) { s.loss_sum = std::numeric_limits<double>::quiet_NaN(); }));
   CHECK(refused([](HoldoutSums& s) { s.class_correct = {3}; }));
   CHECK(refused([](HoldoutSums& s) { s.class_correct = {3, 3}; }));

@@ -67,6 +67,8 @@ TEST_CASE("a loss is compared with the trivial one, and with that of the start",
     return quality;
   };
   CHECK(judged(1.04, 2, 1).warnings.empty());
+  CHECK(judged(-0.96, {}, -1).warnings.empty());
+  CHECK(warns(judged(-0.94, {}, -1), "worse than before training"));
   CHECK(judged(1, 0, {}).warnings.empty());
   CHECK(judged(NAN, {}, {}).warnings.empty());
   CHECK(warns(judged(1.06, 2, 1), "worse than before training"));

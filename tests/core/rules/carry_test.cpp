@@ -56,6 +56,7 @@ struct Boards {
     vote.loss = 0;
     for (std::size_t i = 0; i < kDimension; ++i)
       vote.loss += std::pow(x[i] - specs[j].goal * direction(i), 2.0F) / 2;
+    vote.loss = steady_loss.value_or(vote.loss);
     vote.carries = j != older;
     vote.agreement = encoded.agreement;
     vote.overflows = encoded.overflows;
@@ -99,6 +100,7 @@ struct Boards {
   std::vector<std::unique_ptr<VoteEncoder>> encoders;
   std::size_t older = SIZE_MAX;          ///< the board that knows no carry
   std::function<void(SignVector&)> lie;  ///< of the first board
+  std::optional<float> steady_loss;
   SignStatistics statistics{kDimension};
   std::vector<float> x = std::vector<float>(kDimension);
   Rng rng{3};
@@ -168,16 +170,27 @@ TEST_CASE("damaged votes with a carry are left out, and their agent is named", "
   CHECK(boards.position() == Approx(0.5).margin(0.05));
 }
 
+void pull_upwards(SignVector& signs) {
+  const std::vector<std::size_t> kept = pattern_groups(kDimension);
+  for (std::size_t group = 0; group < signs.words().size(); ++group)
+    if (!std::ranges::binary_search(kept, group)) signs.words()[group] = 0;
+}
+
+TEST_CASE("no agent is left out for pulling while the loss is steady", "[rules]") {
+  Boards boards({{0}, {0}, {0}, {0.3F}, {-0.3F}});
+  boards.steady_loss = GENERATE(2.0F, -2.0F);
+  boards.play(40);
+  boards.lie = pull_upwards;
+  boards.play(40);
+  CHECK_FALSE(boards.noted("keeps pulling"));
+}
+
 TEST_CASE("an agent that keeps pulling is left out, also after a restart or a new name",
           "[rules]") {
   Boards boards({{0}, {0}, {0}, {0.3F}, {-0.3F}});
   boards.play(40);
   REQUIRE(boards.carries());
-  boards.lie = [](SignVector& signs) {
-    const std::vector<std::size_t> kept = pattern_groups(kDimension);
-    for (std::size_t group = 0; group < signs.words().size(); ++group)
-      if (!std::ranges::binary_search(kept, group)) signs.words()[group] = 0;
-  };
+  boards.lie = pull_upwards;
   boards.play(40);
   CHECK(
       boards.notes.ends_with("agent b0 keeps pulling the model in one direction while the loss "
