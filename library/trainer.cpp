@@ -34,7 +34,7 @@ class Session {
 
   /// Introduces the trainer, and learns what the job wants.
   Status greet();
-  /// Answers the next request. True if it was one for a gradient.
+  /// Answers the next request. True if it was one for a round's gradient.
   Result<bool> answer();
 
  private:
@@ -90,6 +90,7 @@ Result<std::string> Session::receive_text(std::uint64_t size) {
 Status Session::greet() {
   TrainerMessage hello;
   hello.type = TrainerMessageType::Hello;
+  hello.round = kTrainerHasProbes;
   hello.parameters = settings_.parameters;
   hello.samples = settings_.samples;
   hello.count = settings_.held_out;
@@ -118,18 +119,21 @@ Result<bool> Session::answer() {
   const auto request = receive();
   if (!request) return request.error();
   const bool train = request->type == TrainerMessageType::Train;
+  const bool gradient = train || request->type == TrainerMessageType::Probe;
   const auto bytes = std::as_writable_bytes(std::span(parameters_));
-  if ((!train && request->type != TrainerMessageType::Evaluate) || request->bytes != bytes.size())
+  if ((!gradient && request->type != TrainerMessageType::Evaluate) ||
+      request->bytes != bytes.size())
     return Error{ErrorKind::Malformed, "the agent sent an invalid request (see docs/trainer.md)"};
   if (!connection_.receive(bytes, steady_now() + kMessageMost)) return closed();
-  if (auto sent = train ? send_parts(*request) : send_result(); !sent) return sent.error();
+  if (auto sent = gradient ? send_parts(*request) : send_result(); !sent) return sent.error();
   return train;
 }
 
 Status Session::send_parts(const TrainerMessage& request) {
   about_.number = request.round;
   about_.seed = request.seed;
-  const std::vector<GradientPart> parts = settings_.gradient(parameters_, about_);
+  std::vector<GradientPart> parts = settings_.gradient(parameters_, about_);
+  if (request.type == TrainerMessageType::Probe && !parts.empty()) parts.resize(1);
   TrainerMessage message;
   message.round = request.round;
   if (parts.empty()) {

@@ -18,6 +18,7 @@ import warnings
 from collections.abc import Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from random import seed as seed_python
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NoReturn, Optional, Sequence
 from typing import Tuple, Union
@@ -33,7 +34,8 @@ DEFAULT_SOCKET = "/run/signet-agent/trainer.sock"
 _HEADER = struct.Struct("<4sHHQQQQdQQ")
 _MAGIC, _VERSION = b"SGNT", 1
 _HELLO, _WELCOME, _REFUSED, _TRAIN, _PART, _LAST, _ABSTAIN, _EVALUATE, _EVALUATED = range(1, 10)
-_TENSORS, _DESCRIBE = 10, 11
+_TENSORS, _DESCRIBE, _PROBE = 10, 11, 12
+_HAS_TENSORS, _HAS_PROBES = 1, 2  # bits of a hello
 
 
 class SignetError(Exception):
@@ -80,6 +82,7 @@ class Trainer:
 
     gradient(parameters, round) gets a float32 array, [parameters], which is overwritten in the next
     round. An exception in it ends the trainer; return NaN as the loss to leave a round out.
+    To measure the smoothness, some rounds after the first call it more than once, with the same seed.
     evaluate(parameters) judges the model on `held_out` samples that no gradient uses.
     """
 
@@ -159,14 +162,14 @@ class Trainer:
         """If the run ends with this trainer's last round, it still needs the statistics."""
         with suppress(_Gone):
             while self._learner and self._learner.merges():
-                if self._answer(agent, about, trains=False) == _TRAIN:
+                if self._answer(agent, about, trains=False) in (_TRAIN, _PROBE):
                     return
 
     def _greet(self, agent: _Agent) -> dict[str, Any]:
         if self._learner:
             self._learner.connect()
         agent.send(_HELLO, self._job.encode(), parameters=self._parameters, samples=self._samples,
-                   count=self._held_out, number=1 if self._learner else 0)
+                   count=self._held_out, number=_HAS_PROBES | (_HAS_TENSORS if self._learner else 0))
         kind, _, _, size = agent.receive_header()
         text = agent.receive_text(size)
         if kind != _WELCOME:
@@ -192,10 +195,11 @@ class Trainer:
             tensors = self._learner.describe(self._received, about["batch"])
             agent.send(_TENSORS, json.dumps(tensors).encode())
         elif trains:
-            self._send_gradient(agent, about, number, seed)
+            self._send_gradient(agent, about, number, seed, kind == _PROBE)
         return kind
 
-    def _send_gradient(self, agent: _Agent, about: dict[str, Any], number: int, seed: int) -> None:
+    def _send_gradient(self, agent: _Agent, about: dict[str, Any], number: int, seed: int,
+                       probe: bool) -> None:
         if self._learner:
             self._learner.warn_unless_merged()
         result = self._gradient(self._received, Round(
@@ -206,11 +210,14 @@ class Trainer:
             return
         parts = 0
         for part in result:
-            self._send_part(agent, _PART, number, part)
+            if not probe or parts == 0:
+                self._send_part(agent, _LAST if probe else _PART, number, part)
             parts += 1
+            if probe and self._learner:
+                break  # A user's generator runs to its end, because it may have to tidy up.
         if parts == 0:
             agent.send(_ABSTAIN, b"the gradient function returned nothing", number=number)
-        else:
+        elif not probe:
             agent.send(_LAST, b"", number=number)
 
     def _send_part(self, agent: _Agent, kind: int, number: int, part: Part) -> None:
@@ -459,7 +466,9 @@ class _Learner:
         random = np.random.default_rng(about.seed)
         self.weights.set(parameters)
         self._train_mode()
-        self._torch.manual_seed(about.seed & 0x7FFFFFFF)
+        # Data sets may augment with any of these, so the workers of a DataLoader seed them too.
+        for set_seed in self._torch.manual_seed, np.random.seed, seed_python:
+            set_seed(about.seed & 0x7FFFFFFF)
         if about.local_steps > 1:
             return self._walk(about, random)
         drawn = self._draw(random, about.batch)

@@ -120,6 +120,23 @@ TEST_CASE("a trainer sends the parts of its gradient, also after its agent resta
   CHECK(second.values == std::vector<float>{4, 2});
 }
 
+TEST_CASE("a trainer answers a probe with its first part, and does not count it", "[library]") {
+  FakeAgent agent;
+  FakeAgent::Received hello, probed, trained;
+  const std::string error = error_of(settings_for(agent), [&] {
+    hello = agent.welcome();
+    agent.send(TrainerMessageType::Probe, kPayload, 9);
+    probed = agent.receive();
+    agent.send(TrainerMessageType::Train, kPayload, 9);
+    trained = agent.receive();
+  });
+  CHECK(error == "no error");
+  CHECK(hello.message.round == kTrainerHasProbes);
+  CHECK(probed.message.type == TrainerMessageType::Last);
+  CHECK(probed.values == std::vector<float>{3, 1});
+  CHECK(trained.message.type == TrainerMessageType::Part);
+}
+
 TEST_CASE("under its service, a trainer that has waited returns when the agent is there",
           "[library]") {
   ::setenv("SIGNET_TRAINER_RESTARTS", "1", 1);

@@ -41,7 +41,8 @@ struct HeldOutResult {
 struct TrainerSettings {
   std::size_t parameters = 0;  ///< of the model
   std::uint64_t samples = 0;   ///< of this board
-  /// Returns one part for the whole batch, or several; none leaves the round out.
+  /// Returns one part for the whole batch, or several; none leaves the round out. To measure the
+  /// smoothness, some rounds after the first call it more than once, with the same seed.
   std::function<std::vector<GradientPart>(std::span<const float> parameters,
                                           const TrainerRound& round)>
       gradient;

@@ -3,6 +3,7 @@
 import copy
 import functools
 import os
+import random
 import sys
 import tempfile
 import types
@@ -242,6 +243,16 @@ class Modules(unittest.TestCase):
                     signet.load(file.name, model)
                 signet.load(file.name, model, data=(X + 9, Y))
                 torch.testing.assert_close(model.running_mean, X.mean(0) + 9, rtol=0, atol=0.3)
+
+
+class Seeds(unittest.TestCase):
+    def test_a_gradient_follows_from_the_seed_with_dropout_batch_norm_and_augmentation(self):
+        class Augmented(D.TensorDataset):
+            def __getitem__(self, index):
+                return X[index] * random.random() + signet.np.random.normal() + torch.randn(5), Y[index]
+
+        model = nn.Sequential(nn.Linear(5, 8), nn.BatchNorm1d(8), nn.Dropout(), nn.Linear(8, 2))
+        self.assertTrue(gradient_of(model, Augmented(X)).equal(gradient_of(model, Augmented(X))))
 
 
 if __name__ == "__main__":
