@@ -182,7 +182,7 @@ std::vector<Voter*> Referee::weigh_voters() {
 
 // None if the round takes no step. Reversed votes alone decide nothing.
 std::optional<float> Referee::rate_of(RoundId round, Voters voters) {
-  std::vector<double> local, cross, loss, curvature;
+  std::vector<double> local, cross, loss, curvature, probed;
   for (const Voter* voter : voters) {
     if (voter->weight <= 0) continue;  // figures of this agent are ignored
     const Vote& vote = voter->vote;
@@ -190,6 +190,7 @@ std::optional<float> Referee::rate_of(RoundId round, Voters voters) {
     cross.push_back(double{vote.cross});
     loss.push_back(double{vote.loss});
     if (vote.curvature) curvature.push_back(double{*vote.curvature});
+    if (vote.trainer_curvature) probed.push_back(double{*vote.trainer_curvature});
   }
   if (local.empty() || voters.size() < job_.round.quorum) return std::nullopt;
   RoundStatistics s;
@@ -206,6 +207,8 @@ std::optional<float> Referee::rate_of(RoundId round, Voters voters) {
   s.density = median_density(curvature, s.voters);
   std::ranges::sort(curvature);
   if (!curvature.empty()) s.curvature = curvature[curvature.size() / 2];
+  std::ranges::sort(probed);
+  if (probed.size() > s.voters / 2) s.trainer_curvature = probed[probed.size() / 2];
   return rate_->rate(s);
 }
 

@@ -113,6 +113,7 @@ void AgentSession::fill_vote(const Contribution& c, Vote& vote) {
     }
     vote.loss = static_cast<float>(c.loss);
     if (c.curvature) vote.curvature = static_cast<float>(*c.curvature);
+    if (c.trainer_curvature) vote.trainer_curvature = static_cast<float>(*c.trainer_curvature);
     vote.agreement = c.agreement;
     vote.overflows = c.overflows;
     vote.pattern = c.pattern;

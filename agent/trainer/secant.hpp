@@ -1,11 +1,11 @@
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <span>
 #include <vector>
 
 #include "core/base/ids.hpp"
+#include "core/optim/smoothness.hpp"
 
 namespace signet {
 
@@ -20,10 +20,7 @@ namespace signet {
 /// Memory: 2 d floats between the two rounds.
 class Secant {
  public:
-  /// Interval of measurements in rounds. Each one costs an additional gradient of a micro-batch.
-  static constexpr std::uint64_t kEvery = 8;
-
-  static bool begins_at(RoundId round) { return round.value % kEvery == 0; }
+  static bool begins_at(RoundId round) { return round.value % kSecantEvery == 0; }
   void keep(RoundId round, std::span<const float> parameters, std::span<const float> gradient);
   /// True if the previous round was stored.
   bool ends_at(RoundId round) const { return !gradient_.empty() && round_.next() == round; }

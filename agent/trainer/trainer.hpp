@@ -32,6 +32,7 @@ struct Contribution : EncodedVote {
   Cause cause{};       ///< of an abstention
   bool retry = false;  ///< whether another attempt in the same round may succeed
   std::optional<double> epsilon = {};  ///< in a private job: spent in this run, with this vote
+  std::optional<double> trainer_curvature = {};  ///< see Vote::trainer_curvature
 };
 
 /// Why a trainer cannot compute gradients.

@@ -354,6 +354,7 @@ Job with_vote_settings(Job job, const SimulateCommand& command) {
   if (!command.vote_rate) return job;
   job.rate.controller = controller_for(command.vote_schedule);
   job.rate.value = *command.vote_rate;
+  if (probes_trainers(job)) job.rate.smoothness = ByDimension{};
   return job;
 }
 

@@ -92,6 +92,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
   Welcome welcome = admission_.welcome_for(member);
   if (begun()) welcome.normalisation = *normalisation_;
   welcome.terms = rule_->terms(replica_.next_round());
+  welcome.terms.secant = probes_trainers(job_);
   if (begun() && member.sends_tensors && merger_.tensors()) welcome.tensors = *merger_.tensors();
   return welcome;
 }

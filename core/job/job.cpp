@@ -43,6 +43,15 @@ Distribution usual_distribution(Job job) {
   return chooses_rule(job) && !plain ? Distribution::Auto : Distribution::Equal;
 }
 
+/// The scale of a trainer's loss is unknown, so that L = d may be far off.
+void derive_smoothness(Job& job) {
+  if (external_parameters(job.model) == 0 || job.rate.controller != ControllerKind::Guarded ||
+      vote_plan(job).local_steps > 1 || job.privacy.enabled())
+    return;
+  job.rate.smoothness = BySecant{};
+  job.smoothness_follows = true;
+}
+
 /// The outputs of the last layer with parameters, which is the largest number of classes.
 std::size_t last_units(const ModelSpec& model) {
   std::size_t units = 0;
@@ -157,6 +166,11 @@ bool chooses_rule(const Job& job) {
          training.local_steps.value_or(1) == 1 && !training.noise && !training.error_feedback;
 }
 
+bool probes_trainers(const Job& job) {
+  return external_parameters(job.model) > 0 &&
+         std::holds_alternative<BySecant>(job.rate.smoothness);
+}
+
 FeedbackKind vote_feedback(const Job& job) {
   const bool usual =
       job.distribution == Distribution::Unequal && !job.training.error_feedback.has_value();
@@ -223,6 +237,7 @@ Result<Job> parse(std::string_view text, const std::string& file,
   job.local_rate_follows = !given.has("training.local_rate");
   job.momentum_follows = job.normalise == Normalise::Whiten && !given.has("training.momentum");
   job.smoothness_follows = job.normalise == Normalise::Whiten && !given.has("rate.smoothness");
+  if (!given.has("rate.smoothness")) derive_smoothness(job);
   job_detail::derive_classes(job, given.has("data.classes"));
   derive_privacy(job);
   derive_last_units(job);

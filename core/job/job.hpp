@@ -171,7 +171,8 @@ struct Job {
   /// The job file has no `training.local_rate`. A saved run keeps its own.
   bool local_rate_follows = false;
   /// The job is whitened, and its file omits `training.momentum` or `rate.smoothness`; see
-  /// with_short_run_defaults(). A saved run keeps its own.
+  /// with_short_run_defaults(). The smoothness of an external model follows too; see
+  /// probes_trainers(). A saved run keeps its own.
   bool momentum_follows = false, smoothness_follows = false;
   RateSpec rate;
   RoundSpec round;
@@ -190,6 +191,11 @@ Job continued(Job job, const Job& saved);
 /// Distribution::Auto, and no key that belongs to another rule. Other jobs with Distribution::Auto,
 /// and those with older agents, are decided() before the first round, by the agents' classes.
 bool chooses_rule(const Job& job);
+
+/// True if agents are to measure the smoothness of an external model, which is the default. They
+/// learn that from VoteTerms::secant, because older agents would take the key for a reason to send
+/// no density.
+bool probes_trainers(const Job& job);
 
 /// `job` with the distribution that was found for Distribution::Auto, and the defaults of omitted
 /// keys that follow from it.

@@ -383,7 +383,9 @@ void check_training(const Job& job, Rules& rules) {
              {"rate.controller", "training.local_steps", "data.distribution"},
              "is \"paper\", which works only with one local step per round, but agents may take "
              "several: use \"guarded\", or set training.local_steps = 1");
-  rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients,
+  // Trainers report no classes, by which auto could choose local steps.
+  const bool probed = probes_trainers(job) && vote_plan(job).local_steps == 1;
+  rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients || probed,
              {"rate.smoothness", "training.local_steps", "data.distribution"},
              "is \"secant\", which works only with one local step per round, but agents may take "
              "several: leave rate.smoothness out, or set training.local_steps = 1");

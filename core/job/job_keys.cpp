@@ -255,7 +255,7 @@ Key<Job> smoothness_key() {
                "Smoothness constant L in the learning rate equation (docs/voting.md), used if "
                "rate.controller is \"guarded\" or \"paper\". Give a number, \"dimension\" (L is "
                "the number of parameters) or \"secant\" (the agents measure L). A whitened run of "
-               "under 200 rounds has a lower default."};
+               "under 200 rounds has a lower default, and an external model has \"secant\"."};
   info.type = "number or word";
   info.allowed = config::allowed_text(range) + ", or dimension or secant";
   return {research(info),

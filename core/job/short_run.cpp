@@ -2,15 +2,29 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <variant>
 
 namespace signet {
 
+namespace {
+
+constexpr std::uint64_t kUsualRounds = 200;
+
+bool may_hasten(const Job& job) {
+  return job.stop.rounds < kUsualRounds && job.start.empty() && vote_plan(job).local_steps == 1 &&
+         job.rate.controller == ControllerKind::Guarded && job.rate.horizon == Horizon::Rounds;
+}
+
+}  // namespace
+
+bool is_short_run(const Job& job) {
+  return may_hasten(job) && job.normalise == Normalise::Whiten &&
+         std::holds_alternative<double>(job.rate.smoothness);
+}
+
 Job with_short_run_defaults(Job job, std::size_t dimension) {
-  constexpr std::uint64_t kUsualRounds = 200;
   constexpr double kHasteMax = 5;
-  if (job.stop.rounds >= kUsualRounds || !job.start.empty() || vote_plan(job).local_steps > 1 ||
-      job.rate.controller != ControllerKind::Guarded || job.rate.horizon != Horizon::Rounds)
-    return job;
+  if (!may_hasten(job)) return job;
   const double haste =
       std::min(static_cast<double>(kUsualRounds) / static_cast<double>(job.stop.rounds), kHasteMax);
   if (job.momentum_follows) job.training.momentum = 1 - (1 - TrainingSpec().momentum) * haste;

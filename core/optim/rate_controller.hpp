@@ -28,6 +28,8 @@ struct RoundStatistics {
   double change_mean = 0, change_rms = 0;
   bool carried = false;  ///< the votes had a carry
   double density = 1;    ///< see median_density()
+  /// The curvature of an external model. None unless most voters measured it.
+  std::optional<double> trainer_curvature = {};
 };
 
 /// The share of `training.local_rate` that local steps have in round k = `round` of K = `rounds`,

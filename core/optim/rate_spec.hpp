@@ -31,6 +31,10 @@ struct RunFacts {
   bool given_start = false;
   /// True if agents add noise to their gradients for privacy.
   bool noised = false;
+  /// True if agents are asked for RoundStatistics::trainer_curvature.
+  bool probed = false;
+  /// True if the run has the longer steps of a short run (core/job/short_run.hpp).
+  bool short_run = false;
 
   bool operator==(const RunFacts&) const = default;
 };

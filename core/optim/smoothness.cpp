@@ -36,8 +36,8 @@ void SmoothnessEstimate::add(std::optional<double> curvature) {
 }
 
 double SmoothnessEstimate::value(double density) const {
-  if (by_dimension_) return given_ * density;
-  return mean_ > 0 ? given_ * mean_ : given_;
+  if (is_measured()) return given_ * mean_;
+  return by_dimension_ || secant_ ? given_ * density : given_;
 }
 
 Bytes SmoothnessEstimate::state() const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -10,6 +11,10 @@
 
 namespace signet {
 
+/// Agents measure the curvature along the steps of the rounds 0, 8, 16 and so on, each in the round
+/// after it. That costs an additional gradient.
+inline constexpr std::uint64_t kSecantEvery = 8;
+
 /// The median of the voters' densities, in (0, 1]. A vote has its density in place of a measured
 /// curvature; one without a value in that range counts as dense, so that a minority cannot raise
 /// the rate.
@@ -17,8 +22,8 @@ double median_density(std::vector<double> curvatures, std::size_t voters);
 
 /// The smoothness L of equation (1). With the secant method, it is d times a moving mean of the
 /// measured absolute curvatures, since L bounds both directions (assumption 2 of the paper); before
-/// the first measurement it is d. Without that method or a given number, it is d times the density
-/// of the gradients; see GradientDensity.
+/// the first measurement, or without that method or a given number, it is d times the density of
+/// the gradients; see GradientDensity.
 class SmoothnessEstimate {
  public:
   SmoothnessEstimate(const Smoothness& given, std::size_t dimension);
@@ -26,6 +31,7 @@ class SmoothnessEstimate {
   /// Adds the curvature of a round. None: it was not measured, and nothing changes.
   void add(std::optional<double> curvature);
   double value(double density = 1) const;
+  bool is_measured() const { return mean_ > 0; }
 
   /// Empty unless the secant method is used. restore() fails with Corrupt on bytes of another size.
   Bytes state() const;

@@ -44,12 +44,13 @@ double least_change(const std::vector<double>& changes, double first_change) {
 }  // namespace
 
 RoundStatistics statistics_of(RoundId round, Voters voters, double first_change) {
-  std::vector<double> local, cross, loss, curvature;
+  std::vector<double> local, cross, loss, curvature, probed;
   for (const Voter* voter : voters) {
     local.push_back(double{voter->vote.local});
     cross.push_back(double{voter->vote.cross});
     loss.push_back(double{voter->vote.loss});
     if (voter->vote.curvature) curvature.push_back(double{*voter->vote.curvature});
+    if (voter->vote.trainer_curvature) probed.push_back(double{*voter->vote.trainer_curvature});
   }
   RoundStatistics s;
   s.round = round;
@@ -59,6 +60,9 @@ RoundStatistics statistics_of(RoundId round, Voters voters, double first_change)
   s.loss = bounded_mean(loss, kLossMost);
   s.density = median_density(curvature, voters.size());
   if (!curvature.empty()) s.curvature = median_of(std::move(curvature), Middle::Upper);
+  // Honest boards measure in the same rounds, so a liar would be alone in the others.
+  if (2 * probed.size() > voters.size())
+    s.trainer_curvature = median_of(std::move(probed), Middle::Upper);
   const double least = least_change(local, first_change);
   s.change_mean = std::max(voters.empty() ? 0 : median_of(std::move(local)), least);
   s.change_rms = std::max(voters.empty() ? 0 : median_of(std::move(cross)), least);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/job/short_run.hpp"
+
 namespace signet {
 
 std::span<const VoteRuleType* const> vote_rule_types() {
@@ -34,7 +36,7 @@ std::unique_ptr<RateController> make_rate_controller(const Job& job, const Repli
       job.rate, replica.signs_count(), job.stop.rounds,
       {root_mean_square(replica.parameters(), replica.frozen()), vote_plan(job).local_steps > 1,
        feedback, job.round.agents, !job.start.empty() && kCarryRule.used_by(job),
-       job.privacy.enabled()},
+       job.privacy.enabled(), probes_trainers(job), is_short_run(job)},
       job.start.empty());
 }
 

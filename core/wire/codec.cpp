@@ -110,7 +110,7 @@ Bytes header_of(const Welcome& m) {
       m.terms.width, m.terms.local_rate, m.terms.remember, tensors, m.omit_moments,
       m.omit_class_samples, m.terms.compare, m.terms.carry, m.terms.weight_decay,
       m.terms.samples_full, units, m.adapt, m.serving, directions, direction_units,
-      m.normalisation.gain);
+      m.normalisation.gain, m.terms.secant);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -126,10 +126,11 @@ Bytes header_of(const Vote& m) {
   Builder b;
   const auto reason = m.reason.empty() ? 0 : b.CreateString(m.reason);
   const auto overflows = vector_if_any(b, m.overflows);
-  const auto body = fb::CreateVote(
-      b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
-      static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature), m.remembers,
-      m.carries, optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon));
+  const auto body =
+      fb::CreateVote(b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
+                     static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature),
+                     m.remembers, m.carries, optional_of(m.agreement), overflows, m.pattern,
+                     optional_of(m.epsilon), optional_of(m.trainer_curvature));
   return wrap<fb::Round>(b, fb::RoundBody::Vote, body.Union(), fb::RoundIdentifier());
 }
 
@@ -139,7 +140,7 @@ Bytes header_of(const Update& m) {
   const auto body = fb::CreateUpdate(
       b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms, m.voters, m.measure,
       m.terms.width, m.terms.local_rate, m.terms.remember, m.merge, m.terms.compare, m.terms.carry,
-      m.terms.weight_decay, m.terms.samples_full, units, m.best.value);
+      m.terms.weight_decay, m.terms.samples_full, units, m.best.value, m.terms.secant);
   return wrap<fb::Round>(b, fb::RoundBody::Update, body.Union(), fb::RoundIdentifier());
 }
 
@@ -356,8 +357,8 @@ Result<Message> read(const fb::Hello& t) {
 
 template <typename Table>
 Result<VoteTerms> terms_of(const Table& t) {
-  VoteTerms terms{t.width(), t.local_rate(),   t.remember(),     t.compare(),
-                  t.carry(), t.weight_decay(), t.samples_full(), numbers_of(t.units())};
+  VoteTerms terms{t.width(),        t.local_rate(),   t.remember(),          t.compare(), t.carry(),
+                  t.weight_decay(), t.samples_full(), numbers_of(t.units()), t.secant()};
   for (const float value : {terms.width, terms.local_rate, terms.weight_decay})
     if (!std::isfinite(value) || value < 0)
       return malformed(
@@ -434,6 +435,7 @@ Result<Message> read(const fb::Vote& t) {
   m.abstention = *abstention;
   m.reason = short_text_of(t.reason());
   if (const auto curvature = t.curvature()) m.curvature = *curvature;
+  if (const auto curvature = t.trainer_curvature()) m.trainer_curvature = *curvature;
   m.remembers = t.remembers();
   m.carries = t.carries();
   if (const auto agreement = t.agreement()) m.agreement = *agreement;
@@ -447,7 +449,7 @@ Result<Message> read(const fb::Vote& t) {
   // A number that is not finite would spoil the mean over all agents.
   if (m.abstention == Abstention::None &&
       !(std::isfinite(m.local) && std::isfinite(m.cross) && std::isfinite(m.loss) &&
-        std::isfinite(m.curvature.value_or(0))))
+        std::isfinite(m.curvature.value_or(0)) && std::isfinite(m.trainer_curvature.value_or(0))))
     return malformed("vote: loss and statistics must be finite");
   return Message{std::move(m)};
 }

@@ -79,6 +79,8 @@ struct VoteTerms {
   std::uint64_t samples_full = 0;
   std::vector<std::uint8_t> units = {};  ///< see unit_of(); empty: the plain majority decides
 
+  bool secant = false;  ///< send Vote::trainer_curvature
+
   bool operator==(const VoteTerms&) const = default;
 };
 
@@ -150,6 +152,8 @@ struct Vote {
   std::vector<std::uint8_t> overflows = {};  ///< see Overflows; empty if the terms had no units
   std::uint32_t pattern = 0;                 ///< key of Carry::vote(); 0: the signs have no carry
   std::optional<float> epsilon = {};  ///< that the board has spent in this run, if that is private
+  /// The measured curvature of an external model, for which `curvature` holds a GradientDensity.
+  std::optional<float> trainer_curvature = {};
 };
 
 struct Update {

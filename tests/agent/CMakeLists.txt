@@ -19,7 +19,7 @@ signet_add_tests(agent_board PROGRAM agent SOURCES board/board_files_test.cpp
 signet_add_tests(trainer SOURCES trainer/adaptation_test.cpp trainer/held_out_test.cpp trainer/learner_test.cpp trainer/own_layers_test.cpp trainer/renewal_test.cpp trainer/secant_test.cpp trainer/threads_test.cpp
   LINK signet::platform signet::agent_trainer)
 signet_add_tests(external_trainer
-  SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp
+  SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp external/trainer_secant_test.cpp
   LINK signet::external_trainer signet::agent_session)
 signet_add_tests(agent_join PROGRAM agent SOURCES board/enrolled_name_test.cpp join/joined_config_test.cpp
   LINK signet::agent_join signet::platform)
@@ -51,6 +51,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   signet_add_trainer_test("pip installs signet.py from its folder and from git" pip_test.py LONG)
   signet_add_trainer_test("signet.py takes the usual PyTorch models and data" torch_module_test.py SLOW)
   signet_add_trainer_test("a PyTorch model comes out as it was evaluated" torch_fleet_test.py ${programs} SLOW)
+  signet_add_trainer_test("the rate follows the measured smoothness" rate_test.py ${programs} SLOW)
   signet_add_trainer_test("each night has new data, and no needless download" nights_test.py ${programs} SLOW)
   signet_add_trainer_test("the NumPy commands of docs/trainer.md work" trainer_page_test.py numpy ${programs} SLOW)
   signet_add_trainer_test("the PyTorch commands of docs/trainer.md work" trainer_page_test.py torch ${programs} SLOW)

@@ -19,9 +19,12 @@ def measure(fleet: OwnFleet, parameters: int, rounds: int) -> dict[str, float]:
     fleet.write_job(parameters, rounds, 'vote.feedback = "carry"', "round.quorum = 2")
     fleet.signet("start", "job.toml")
 
+    def rounds_done() -> int:
+        return len(set(fleet.rounds_of("a")))  # probes repeat some
+
     def written_at(number: int) -> tuple[int, int]:
-        wait_for(lambda: len(fleet.rounds_of("a")) > number, f"round {number}")
-        return len(fleet.rounds_of("a")), figure_of(fleet.coordinator, "io", "write_bytes")
+        wait_for(lambda: rounds_done() > number, f"round {number}")
+        return rounds_done(), figure_of(fleet.coordinator, "io", "write_bytes")
 
     (first, before), (last, after) = written_at(FIRST_ROUND), written_at(rounds - 5)
     fleet.await_model(1)

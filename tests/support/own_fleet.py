@@ -183,13 +183,14 @@ class OwnFleet:
         self.start(f"{board}-trainer", "sh", "-c", loop, BOARD=board, SIGNET_TRAINER=f"{self.sockets}/{board}",
                    **variables)
 
-    def write_job(self, parameters: int, rounds: int, *lines: str, start: str = "start.safetensors") -> None:
+    def write_job(self, parameters: int, rounds: int, *lines: str, start: str = "start.safetensors",
+                  agents: int = 0) -> None:
         if not (self.folder / start).exists():
             self.run(sys.executable, "-c",
                      f"import numpy, signet; signet.save(numpy.full({parameters}, 0.5, 'f4'), '{start}')")
         self.write("job.toml", "\n".join([
             'name = "own"', 'model.type = "external"', f"model.parameters = {parameters}", f'model.start = "{start}"',
-            f"stop.rounds = {rounds}", f"round.agents = {len(self.agents)}", *lines, ""]))
+            f"stop.rounds = {rounds}", f"round.agents = {agents or len(self.agents)}", *lines, ""]))
 
     def train(self, number: int) -> None:
         """Returns when all boards use the model of this run."""

@@ -29,9 +29,9 @@ inline auto fields_of(const Refuse& m) {
 }
 inline auto fields_of(const Vote& m) {
   const auto& [run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-               curvature, remembers, carries, agreement, overflows, pattern, epsilon] = m;
+               curvature, remembers, carries, agreement, overflows, pattern, epsilon, probed] = m;
   return std::tie(run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-                  curvature, remembers, carries, agreement, overflows, pattern, epsilon);
+                  curvature, remembers, carries, agreement, overflows, pattern, epsilon, probed);
 }
 inline auto fields_of(const Update& m) {
   const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge,

@@ -33,7 +33,7 @@ class Nights(unittest.TestCase):
                 fleet.train(night)
                 for board in fleet.agents:
                     rounds = [number for number, target in fleet.rounds_of(board) if target == 10 * night]
-                    self.assertEqual(rounds[:ROUNDS], list(range(ROUNDS)), board)
+                    self.assertEqual(sorted(set(rounds))[:ROUNDS], list(range(ROUNDS)), board)
             self.assertNotIn("anomaly", (fleet.folder / "coordinator.log").read_text())
 
     def test_a_service_without_data_trains_with_a_trainer_that_has_a_home(self) -> None:

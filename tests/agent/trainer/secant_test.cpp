@@ -94,7 +94,7 @@ TEST_CASE("a learner measures the curvature of one micro-batch after every eight
   std::vector<float> x = learner.initial_parameters(), before;
   for (std::uint64_t k = 0; k < 20; ++k) {
     const auto measured = learner.learn(RoundId{k}, x).curvature;
-    CHECK(measured.has_value() == (k % Secant::kEvery == 1));
+    CHECK(measured.has_value() == (k % kSecantEvery == 1));
     if (measured) {
       const auto g = first_gradient(job, RoundId{k - 1}, before);
       const auto h = first_gradient(job, RoundId{k - 1}, x);

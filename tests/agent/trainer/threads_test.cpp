@@ -110,7 +110,7 @@ TEST_CASE("a run has the same digests with any number of threads", "[agent][trai
       CHECK(found.local == expected.local);
       CHECK(found.cross == expected.cross);
       CHECK(found.curvature == expected.curvature);
-      CHECK(found.curvature.has_value() == (round.value % Secant::kEvery == 1));
+      CHECK(found.curvature.has_value() == (round.value % kSecantEvery == 1));
       replica.apply(0.01F, expected.signs.signs, {});
     }
     none = make_learner(job, pictures(), 0);

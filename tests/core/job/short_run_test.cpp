@@ -31,6 +31,7 @@ TEST_CASE("a short whitened run gets less momentum and a higher rate", "[core][j
     CHECK(job.training.momentum == Approx(momentum));
     CHECK(std::get<double>(job.rate.smoothness) == Approx(smoothness));
     CHECK(parsed(canonical_text(job)) == job);
+    CHECK(is_short_run(parsed(canonical_text(job))));
     CHECK(begun(job) == job);
   };
   check(begun(whitened(100)), 0.8, 400);
@@ -45,8 +46,10 @@ TEST_CASE("other runs keep the usual momentum and rate", "[core][job]") {
        {whitened(200), whitened(60, "model.start = \"m.safetensors\""),
         whitened(60, "data.distribution = \"unequal\""), whitened(60, "rate.horizon = \"open\""),
         whitened(60, "rate.controller = \"paper\""),
-        parsed(test::smallest_job() + "stop.rounds = 60")})
+        parsed(test::smallest_job() + "stop.rounds = 60")}) {
     CHECK(begun(job) == job);
+    CHECK_FALSE(is_short_run(job));
+  }
 }
 
 TEST_CASE("the keys of a short run win, even with their usual values", "[core][job]") {

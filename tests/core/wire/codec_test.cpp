@@ -239,6 +239,8 @@ TEST_CASE("numbers without meaning are refused", "[core][wire]") {
     auto curved = std::get<Vote>(messages[4]);
     curved.curvature = bad;
     CHECK_FALSE(through(curved));
+    std::swap(curved.curvature, curved.trainer_curvature);
+    CHECK_FALSE(through(curved));
     auto update = std::get<Update>(messages[6]);
     update.rate = bad;
     CHECK_FALSE(through(update));
