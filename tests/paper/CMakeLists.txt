@@ -8,4 +8,6 @@ if(NOT CMAKE_CROSSCOMPILING)
   # Sanitizers make minutes of its training, and have seen the same code in other tests.
   signet_add_script("paper: each study shows on small data what it is there to show"
     small_studies_test.py --binaries ${PROJECT_BINARY_DIR} LONG TIMEOUT 1500 NEEDS signet_programs signet-figure-1)
+  signet_add_script("paper: a PyTorch autoencoder comes close to AdamW without a setting"
+    models_test.py ${PROJECT_BINARY_DIR} LONG NEEDS signet_programs)
 endif()

@@ -70,6 +70,7 @@ torch libopenblas0-pthread     its matrix products: without it, it is several ti
 paper python3                  runs the studies
 paper python3-numpy            the same
 paper python3-matplotlib       their plots
+texts fortunes                 the texts on which the study of own models trains
 digits python3-sklearn         ships a data set: 1,797 digits of 8x8 pixels
 faults python3                 starts the processes that the fault commands break
 faults util-linux              setpriv: they die with the command

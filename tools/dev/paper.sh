@@ -13,7 +13,7 @@ with_absolute_paths() { # ARGUMENT... -> one a line
 }
 
 run_paper() { # STUDY [ARGUMENT...]
-  local arguments=() targets=(signet)
+  local arguments=() targets=(signet) preset=release
   if (($# > 0)); then mapfile -t arguments < <(with_absolute_paths "$@"); fi
   case ${1:-} in
     fig1)
@@ -27,14 +27,19 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet signet-agent signet-coordinator)
       need_packages build paper digits
       ;;
+    models)
+      preset=dev # the trainers do the work
+      need_packages build dev paper demo torch texts
+      ;;
     curves) need_packages build paper ;;
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence, distribution, traffic, sets, nights, curves"
+        "smoothness, estimates, liars, absence, distribution, traffic, models, sets, nights, curves"
       ;;
   esac
-  build_preset release "${targets[@]}"
+  build_preset "$preset" "${targets[@]}"
   # Debian's own Python: its packages are not another one's.
-  PYTHONDONTWRITEBYTECODE=1 run_in_root /usr/bin/python3 tools/paper/main.py --root "$root" "${arguments[@]}"
+  PYTHONDONTWRITEBYTECODE=1 run_in_root /usr/bin/python3 tools/paper/main.py --root "$root" \
+    --binaries "$root/build/$preset" "${arguments[@]}"
 }

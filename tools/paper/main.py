@@ -14,6 +14,7 @@ import fig1
 import fig2
 import grid
 import liars
+import models
 import nights
 import output
 import sets
@@ -28,6 +29,7 @@ STUDIES = {
     "unequal": (unequal, "Agents with unequal data, against FedAvg."),
     "distribution": (distribution, "The default on equal and unequal splits, against Adam on the pooled data."),
     "traffic": (traffic, "Votes against tuned FedAvgM and FedAdam, by bytes and by rounds."),
+    "models": (models, "PyTorch models with the automatic rate, against tuned AdamW on the pooled data."),
     "sets": (sets, "The jobs of `signet init` on real data, with a process for each board."),
     "nights": (nights, "Nightly retraining on real logs, against a new model."),
     "curves": (curves, "Forecasts of 24 steps and their intervals on real data."),
