@@ -24,7 +24,7 @@ class WholeRuns(unittest.TestCase):
             fleet.train(1)
             fleet.write_job(PARAMETERS, 10, 'vote.feedback = "carry"', start="runs/1/own.safetensors")
             fleet.train(2)
-            self.assertLessEqual((peak_bytes(agent) - agent_idle) / PARAMETERS, 26 + 4)
+            self.assertLessEqual((peak_bytes(agent) - agent_idle) / PARAMETERS, 26 + 4 + 4)  # a carry and probes
             self.assertLessEqual((peak_bytes(fleet.coordinator) - coordinator_idle) / PARAMETERS, 18 + 1 / 4 + 6)
             for number in 1, 2:
                 self.assertLessEqual(fleet.folder_bytes(number) / (4 * PARAMETERS), 5)
