@@ -20,8 +20,9 @@ FIRST_RATES = {"dense": 0.01, "batch-norm": 0.015, "residual-cnn": 0.015, "fine-
                "plain-cnn": 0.015, "gru-forecast": 0.03}
 ADAMW = "pooled AdamW"
 UNMEASURED = ["--keys", 'rate.smoothness = "dimension"']
-VOTES = {"equal": [], "unequal": ["--unequal"],
-         "equal, not measured": UNMEASURED, "unequal, not measured": ["--unequal", *UNMEASURED]}
+VOTES: dict[str, list[str]] = {
+    "equal": [], "unequal": ["--unequal"],
+    "equal, not measured": UNMEASURED, "unequal, not measured": ["--unequal", *UNMEASURED]}
 SCALED = {f"equal, loss x {scale}": ["--loss-scale", scale] for scale in ("0.01", "100")}
 
 
