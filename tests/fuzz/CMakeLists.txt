@@ -20,4 +20,10 @@ if(SIGNET_FUZZ)
   target_link_options(signet-fuzz PRIVATE -fsanitize=fuzzer)
   # Their loops would take minutes each to compile, and what comes from outside does not steer them.
   target_compile_options(signet_kernels PRIVATE -fno-sanitize=fuzzer-no-link,address,undefined)
+  # Tracing the comparisons of the sanitizers' own checks takes a third of the table reader's time. libFuzzer still
+  # learns its words from memcmp. These objects come first, so that the linker takes their copies of inline functions.
+  foreach(module base input)
+    target_compile_options(signet_${module} PRIVATE -fno-sanitize-coverage=trace-cmp)
+    target_sources(signet-fuzz PRIVATE $<TARGET_OBJECTS:signet_${module}>)
+  endforeach()
 endif()

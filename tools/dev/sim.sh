@@ -117,8 +117,9 @@ run_fuzz() {
 fuzz_target() { # TARGET SECONDS BYTES_MAX
   local folder=$root/build/fuzz/found/$1
   mkdir -p "$folder/seeds" "$folder/corpus"
-  if SIGNET_FUZZ_TARGET=$1 SIGNET_FUZZ_SEEDS=$folder/seeds \
-    "$root/build/fuzz/tests/fuzz/signet-fuzz" -max_total_time="$2" -print_final_stats=1 \
+  # The entropic schedule and the stacks of allocations take longer than most targets. A replay shows those stacks.
+  if ASAN_OPTIONS=malloc_context_size=0:${ASAN_OPTIONS:-} SIGNET_FUZZ_TARGET=$1 SIGNET_FUZZ_SEEDS=$folder/seeds \
+    "$root/build/fuzz/tests/fuzz/signet-fuzz" -max_total_time="$2" -print_final_stats=1 -entropic=0 \
     -max_len="$3" -timeout=20 -rss_limit_mb=1500 -artifact_prefix="$folder/" \
     "$folder/corpus" "$folder/seeds" >"$folder/log" 2>&1; then
     return
