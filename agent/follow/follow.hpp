@@ -17,7 +17,7 @@ struct FollowSetup {
 
 /// Predicts each new sample until a signal stops it, or its output or a pipe of data ends. It waits
 /// for a model and data that do not exist yet; a first model that cannot be used gives the exit
-/// code Configuration. docs/predictions.md has the rules.
+/// code Configuration. docs/rules.md has the rules.
 ExitCode follow(FollowSetup setup);
 
 }  // namespace signet

@@ -1,4 +1,4 @@
-// Decides whether a model replaces the one that a board uses; docs/runs.md has the rules.
+// Decides whether a model replaces the one that a board uses; docs/rules.md has the rules.
 #pragma once
 
 #include <functional>

@@ -28,7 +28,7 @@ struct ColumnUses {
   std::vector<std::size_t> with(ColumnUse use) const;
 };
 
-/// Follows the command, and docs/init.md for the other columns. Fails with Mismatch if the
+/// Follows the command, and docs/rules.md for the other columns. Fails with Mismatch if the
 /// command names a column that the table lacks, or that does not suit its use.
 Result<ColumnUses> choose_uses(const InitCommand& command, const TableSurvey& survey);
 

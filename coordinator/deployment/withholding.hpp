@@ -1,4 +1,4 @@
-// When `serve` does not offer the useful model of a retraining; docs/runs.md has the rules.
+// When `serve` does not offer the useful model of a retraining; docs/rules.md has the rules.
 #pragma once
 
 #include <string>

@@ -17,7 +17,7 @@ namespace signet {
 class RoundMachine;
 
 /// Leads one run after another through their phases, limits their waits for boards, and answers the
-/// agents while no run needs them. docs/runs.md has the rules.
+/// agents while no run needs them. docs/rules.md has the rules.
 ///
 /// A state machine without I/O or clock. After each call, perform the actions of next().
 class Lifecycle {

@@ -26,7 +26,7 @@ struct OutlyingEntry {
   bool outvoted = false;
 };
 
-/// Compares each entry among the boards that have its moments; docs/data.md has the rule. The
+/// Compares each entry among the boards that have its moments; docs/rules.md has the rule. The
 /// summaries must have the same entries in the same order. Each board counts once, whatever its
 /// number of samples. The result is ordered by entries, with targets last.
 std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards);

@@ -13,7 +13,7 @@ namespace signet {
 /// values are never missing, and often extreme.
 std::optional<TrainedInputs> trained_inputs(const ModelCard& card);
 
-/// The range of each of the network's inputs; empty if no value is wild. docs/model.md has the
+/// The range of each of the network's inputs; empty if no value is wild. docs/rules.md has the
 /// rule.
 std::vector<TrainedRange> tame_ranges(const ModelCard& card);
 

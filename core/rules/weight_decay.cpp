@@ -6,7 +6,7 @@
 namespace signet {
 
 float default_weight_decay(const Job& job, double samples) {
-  // docs/learning.md explains the values.
+  // docs/methods.md explains the values.
   constexpr double kPrior = 3, kMost = 1e-3, kLeastOfEndless = 1e-4;
   if (!chooses_rule(job) || job.training.weight_decay || !job.start.empty()) return 0;
   const double least = job.rate.horizon == Horizon::Open ? kLeastOfEndless : 0;

@@ -38,7 +38,7 @@ ModelParts safetensors_parts(const std::vector<ParameterBlock>& blocks,
                              std::span<const float> parameters, Metadata metadata,
                              const SharedTensors& tensors);
 
-/// The JSON of the trainer protocol (docs/trainer.md).
+/// The JSON of the trainer protocol (docs/trainer-reference.md).
 std::string tensors_to_json(const ExternalTensors& tensors);
 /// Fails with Malformed. The result still needs check_tensors().
 Result<ExternalTensors> tensors_from_json(std::string_view text);
