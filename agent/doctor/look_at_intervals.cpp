@@ -56,7 +56,7 @@ void look_at_intervals(const AgentConfig& config, const std::string& state_folde
   files.renamed = config.renamed;
   for (const ModelLabels& model : models_of(config, state_folder).in_use()) {
     const auto card = card_from_metadata(model.metadata, nullptr);  // An external model has none.
-    if (!card || (card->data.table.interval_ms == 0 && !card->data.table.resamples)) continue;
+    if (!card || (card->data.table.interval_ms == 0 && !card->data.table.resamples())) continue;
     const auto own = config.job_paths.find(card->job);
     const std::string& path = own != config.job_paths.end() ? own->second : config.data_path;
     if (!path.empty()) look_at_job(*card, path, files, findings);

@@ -148,7 +148,7 @@ class FollowedTable final : public SampleSink {
     if (piece.is_old) {
       old_lines_ = lines_;
     } else if (has_samples_ && service_.spec().table.interval_ms > 0 &&
-               !service_.spec().table.resamples) {
+               !service_.spec().table.resamples()) {
       old_lines_ = 0;  // An interval with old readings is new if a new reading completes it.
     }
   }

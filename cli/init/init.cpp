@@ -250,7 +250,7 @@ void note_time_shares(const TimeShares& time, const DataSpec& spec, Findings& fi
   findings.lines.push_back(fmt::format(
       "of the log's time, {} % is read, {} % filled and {} % left out; data.gap_s sets {}",
       percent(time.read_ms), percent(used_ms) - percent(time.read_ms), 100 - percent(used_ms),
-      spec.table.resamples ? "how long a reading holds" : "the longest gap within a window"));
+      spec.table.resamples() ? "how long a reading holds" : "the longest gap within a window"));
 }
 
 Status check_table(const std::string& path, const Job& job, const DataFiles& files,

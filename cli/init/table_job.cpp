@@ -108,15 +108,20 @@ class TableDrafter {
     return input_names(spec, names(ColumnUse::Feature)).size();
   }
 
+  void add_resample(const char* remark) {
+    if (survey_.has_states) {
+      add("resample", R"("states")", "a state holds until its next line, for at most a week");
+    } else {
+      add("resample", R"("yes")", remark);
+    }
+  }
+
   void add_layout() {
     for (DraftKey& key : layout_keys(survey_)) draft_.data.push_back(std::move(key));
     // Each file with a label in its path is a recording of its own.
     const bool resamples = survey_.table.interval_ms > 0 &&
                            command_.label_from == LabelSource::Column && !has_whole_recordings();
-    if (resamples && !command_.forecasts()) add("resample", R"("yes")", "as means over time");
-    if (resamples && survey_.has_states)
-      add("gap_s", std::to_string(kStateHoldS),
-          "a state holds until its next line, for at most a week");
+    if (resamples && !command_.forecasts()) add_resample("as means over time");
     draft_.kept_classes = survey_.kept_classes;
     if (const auto group = names(ColumnUse::Group);
         !group.empty() && survey_.table.interval_ms > 0 && window() == 0)
@@ -214,7 +219,7 @@ class TableDrafter {
     add("row_interval", config::toml_text(time_span_text(ms)),
         command_.forecasts() ? "locates the same time on earlier days" : "the same on all boards");
     if (command_.forecasts() && times_.has_days)
-      add("resample", R"("yes")", "faster or uneven rows become means over time");
+      add_resample("faster or uneven rows become means over time");
   }
 
   /// Only for targets and anomalies, and for periods that the data cover several times.

@@ -252,7 +252,7 @@ void check_series(const Job& job, Rules& rules) {
              "needs data.derive = \"changes\", and a normalisation of each feature");
   rules.need(!series.whole_recordings || series.derive == Derive::Statistics,
              {"data.recordings", "data.derive"}, "needs data.derive = \"statistics\"");
-  rules.need(!job.data.table.resamples || !series.forecasts() ||
+  rules.need(!job.data.table.resamples() || !series.forecasts() ||
                  (series.derive == Derive::Changes && series.row_interval_ms > 0),
              {"data.resample", "data.derive", "data.row_interval"},
              "needs data.derive = \"changes\" and data.row_interval");

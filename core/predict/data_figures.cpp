@@ -109,7 +109,7 @@ void add_data_figures(ModelCard& card, std::span<const float> parameters, const 
   if (data.size() == 0) return;
   card.rows = data.notes().rows;
   // Other models may have learned negative values from other boards.
-  if (card.data.table.resamples && card.data.series.forecasts() && data.targets_count() > 0 &&
+  if (card.data.table.resamples() && card.data.series.forecasts() && data.targets_count() > 0 &&
       !card.data.target_columns.empty())
     card.rests_at_zero = resting_targets(data, card.data.target_columns.size());
   const Dataset& rows = data.window_rows() == nullptr ? data : *data.window_rows();

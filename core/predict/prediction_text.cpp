@@ -281,7 +281,7 @@ std::vector<Field> curve_fields(const ModelCard& card, std::span<const Series> a
     return b - a != steps[1] - steps[0];
   };
   const bool is_short = steps.size() <= kQuarterHours;
-  if ((is_short && card.data.table.resamples) ||
+  if ((is_short && card.data.table.resamples()) ||
       kOtherBytes + steps.size() * bytes <= kAttributeBytesMax ||
       std::ranges::adjacent_find(steps, is_uneven) != steps.end())
     return {timed_list(card, all, end)};

@@ -45,7 +45,7 @@ class Readings(Workbench):
         rows = [("t", 0 if is_off(m) else 500 + celsius(m), at(m)) for m in range(0, 14400, 10)
                 if not (is_off(m) and is_off(m - 10))]
         self.write_table("boards/a.csv", HISTORY, rows)
-        self.assertEqual(self.init("boards/a.csv", *FORECAST, "--agents", "1")["gap_s"], 604800)
+        self.assertEqual(self.init("boards/a.csv", *FORECAST, "--agents", "1")["resample"], "states")
         self.assertEqual(self.shares(), [90, 10, 0])
         self.train(400)
         off = [float(row["t"]) for row in self.predict("m.safetensors", "boards/a.csv")
@@ -53,7 +53,7 @@ class Readings(Workbench):
         self.assertEqual(len(off), 60)
         self.assertLess(sum(off) / len(off), 130)
         self.write_table("a.csv", ["sensor", "value", "time"], rows)
-        self.assertNotIn("gap_s", self.init("a.csv", *FORECAST))
+        self.assertEqual(self.init("a.csv", *FORECAST)["resample"], "yes")
         self.assertEqual(self.shares(), [90, 0, 10])
 
     def test_init_takes_the_slowest_steady_pace(self):

@@ -65,12 +65,12 @@ Specs intervals() {
   readings.table.interval_ms = 60'000;
   readings.series.gap_s = 600;
   readings.unreadable_max = 1;
-  means.table.resamples = true;
+  means.table.resampling = Resampling::Means;
   means.table.interval_ms = kHourMs;
   means.series.dates = DateOrder::YearFirst;
   DataSpec groups = readings, states = means, words = single_rows()[2], numbers = targets();
   groups.series.group_column = "g";
-  states.series.gap_s = kStateHoldS;
+  states.table.resampling = Resampling::States;
   words.table = numbers.table = means.table;
   return {readings, groups, means, states, words, numbers};
 }

@@ -54,6 +54,8 @@ std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
     return "data.label_from for photos or sounds";
   if (job_version < 7 && std::ranges::count(job.data.series.known_rules, KnownRule::FileZone) > 0)
     return "\"file_zone\" in data.known_rules";
+  if (job_version < 7 && job.data.table.resampling == Resampling::States)
+    return "data.resample = \"states\"";
   if (job_version < 3 && job.privacy.enabled()) return "privacy.epsilon";
   if (job_version < 2 && job.data.format == "audio") return "data.format = \"audio\"";
   for (const DataKey& key : data_keys())

@@ -239,12 +239,16 @@ std::vector<DataKey> make_keys() {
            "this key, single rows are held out, which makes the result of a log look too good.",
        .example = R"("24h")"},
       {.path = "data.resample",
-       .type = Word{&TableSpec::resamples, {{"no", false}, {"yes", true}}},
+       .type = Word{&TableSpec::resampling,
+                    {{"no", Resampling::None},
+                     {"yes", Resampling::Means},
+                     {"states", Resampling::States}}},
        .formats = {"csv"},
        .since = 5,
        .changes_inputs = true,
        .help = "Weight the means of data.interval, or of a forecast's data.row_interval, by time, "
-               "and follow the log's clock. Forecasts also fill gaps that recur.",
+               "and follow the log's clock. Forecasts also fill gaps that recur. With \"states\", "
+               "a reading of a long table holds until the next one, for at most a week.",
        .example = R"("yes")"},
       {.path = "data.known_file",
        .type = Text{&SeriesSpec::known_file,
@@ -426,7 +430,7 @@ std::span<const DataKey> data_keys() {
 }
 
 std::int64_t resampled_interval_ms(const DataSpec& data) {
-  return data.table.resamples ? std::max(data.series.row_interval_ms, data.table.interval_ms) : 0;
+  return data.table.resamples() ? std::max(data.series.row_interval_ms, data.table.interval_ms) : 0;
 }
 
 const DataKey& data_key(std::string_view name) {

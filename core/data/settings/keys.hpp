@@ -65,7 +65,7 @@ std::int64_t resampled_interval_ms(const DataSpec& data);
 /// The first Hello::job_version that resamples the readings of jobs other than forecasts.
 inline constexpr std::uint16_t kAnyResamplingSince = 6;
 inline bool resamples_without_forecast(const DataSpec& data) {
-  return data.table.resamples && !data.series.forecasts();
+  return data.table.resamples() && !data.series.forecasts();
 }
 
 }  // namespace signet

@@ -19,11 +19,12 @@ enum class TimeFeature { Hour, Weekday };
 /// The kind of inputs that replace the rows of a window; see core/data/derived/derived_names.hpp.
 enum class Derive { None, Changes, Statistics, Running };
 
-/// How a file of known inputs is matched with the log; see docs/forecasts.md.
+/// How a file of known inputs is matched with the log; see docs/rules.md.
 enum class KnownRule { CoveredRows, SummerTime, PrecedingMeans, FileZone };
 
-/// From this data.gap_s on, the readings of a long table are states; see docs/data.md.
-inline constexpr std::int64_t kStateHoldS = 604'800;
+/// With Means, the rows of intervals are means over time. States also takes the readings of a long
+/// table for states, which hold until the next one; see docs/rules.md.
+enum class Resampling { None, Means, States };
 
 /// The job's settings for rows that follow each other in time.
 struct SeriesSpec {
@@ -103,11 +104,12 @@ struct TableSpec {
   /// Long tables: the columns with a reading's sensor and value; empty: detected by their names.
   std::vector<std::string> sensor_columns = {};
   std::string value_column = {};
-  bool resamples = false;  ///< the rows of `interval_ms` are means over time
+  Resampling resampling = Resampling::None;
   /// The features that the model gets as logarithms; see core/data/derived/logarithms.hpp.
   std::vector<std::string> logarithms = {};
   std::string time_from = {};  ///< builds the times from columns, as in "{date} {hour}:00"
 
+  bool resamples() const { return resampling != Resampling::None; }
   bool operator==(const TableSpec&) const = default;
 };
 

@@ -66,7 +66,7 @@ class Changes final : public DerivedInputs {
         targets_(std::min(spec.target_columns.size(), columns.size())),
         length_(spec.series.rows),
         interval_ms_(rows_per_day(spec.series) > 0 ? spec.series.row_interval_ms : 0),
-        follows_clock_(spec.table.resamples) {
+        follows_clock_(spec.table.resamples()) {
     for (std::size_t i = 0; i < columns.size(); ++i)
       if (has_no_level(spec, columns[inputs_[i].column])) without_level_.push_back(i);
     for (std::size_t target = 0; target < targets_ && interval_ms_ > 0; ++target)

@@ -78,8 +78,11 @@ class ResampleStep final : public RowFilter {
 
   Series& series_of(const InputRow& row) {
     if (const auto found = groups_.find(row.group); found != groups_.end()) return found->second;
-    const MeanRules rules{interval_ms_, std::llround(series_.gap_s * 1000), has_readings_,
-                          series_.forecasts()};
+    constexpr double kStateHoldS = 7 * 24 * 3600;
+    const bool holds_states = has_readings_ && spec().table.resampling == Resampling::States;
+    const double hold_s = holds_states && series_.gap_s == 0 ? kStateHoldS : series_.gap_s;
+    const MeanRules rules{interval_ms_, std::llround(hold_s * 1000), has_readings_,
+                          series_.forecasts(), holds_states};
     Series series{{interval_ms_, spec().table.interval_ms > 0},
                   {columns_.size() + row.targets.size(), rules}};
     return groups_.emplace(row.group, std::move(series)).first->second;

@@ -112,7 +112,7 @@ class RowIntervalStep final : public RowFilter {
     TimeShares& shares = reading().found.time_shares;
     const std::int64_t wanted_ms = wanted_interval_ms();
     refused_ms_ += is_refused ? step_ms : 0;
-    if (spec().table.resamples) {  // The resampler has counted this row.
+    if (spec().table.resamples()) {  // The resampler has counted this row.
       shares.read_ms -= is_refused ? wanted_ms : 0;
       return;
     }

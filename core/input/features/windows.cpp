@@ -49,7 +49,8 @@ class WindowStep final : public RowFilter {
       holds_ = estimates_ = false;
       reading().found.usual_interval_ms = ms;
       // States leave no gaps, except where they are unknown.
-      if (series_.gap_s == 0 || (layout.has_readings && series_.gap_s >= kStateHoldS))
+      if (series_.gap_s == 0 ||
+          (layout.has_readings && spec().table.resampling == Resampling::States))
         gap_s_ = gap_intervals_ * static_cast<float>(ms) / 1000;
     }
     return RowFilter::begin(layout);

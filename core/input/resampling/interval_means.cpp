@@ -17,7 +17,7 @@ constexpr std::int64_t kMeansHourMs = 3'600'000;
 const SensorRhythm::Outlook& IntervalMeans::outlook_of(Sensor& sensor) const {
   if (sensor.outlook) return *sensor.outlook;
   const SensorRhythm& rhythm = sensor.rhythm;
-  const bool is_state = rules_.has_states && rules_.hold_ms >= 1000 * kStateHoldS;
+  const bool is_state = rules_.holds_states;
   SensorRhythm::Outlook& outlook = sensor.outlook.emplace(
       is_state ? rhythm.regular_outlook(rules_.interval_ms) : rhythm.outlook(rules_.interval_ms));
   // An unavailable state has no value, except for the 0 of an inverter at night.

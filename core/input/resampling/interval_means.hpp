@@ -20,6 +20,7 @@ struct MeanRules {
   /// A forecast needs rows in nights and pauses. Other jobs get none, and get the very readings of
   /// a sensor that reports once in each interval, because their answers belong to these.
   bool forecasts = true;
+  bool holds_states = false;  ///< see Resampling::States; needs `hold_ms`
 };
 
 struct MeanRow {

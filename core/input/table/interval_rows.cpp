@@ -49,7 +49,7 @@ IntervalRows::IntervalRows(const DataSpec& spec)
                                         : usual_silence_ms(spec.table.interval_ms)) {}
 
 std::int64_t IntervalRows::interval_of(const DataSpec& spec, std::int64_t ms) {
-  const std::int64_t length = spec.table.resamples ? 1 : spec.table.interval_ms;
+  const std::int64_t length = spec.table.resamples() ? 1 : spec.table.interval_ms;
   return ms / length - (ms % length < 0 ? 1 : 0);
 }
 
@@ -57,10 +57,10 @@ bool IntervalRows::add(const SensorReading& reading) {
   const auto [newest, first] = newest_.try_emplace(reading.sensor);
   const std::int64_t interval = interval_of(reading);
   open_ = !first && reading.ms >= newest->second.ms ? std::optional(interval) : std::nullopt;
-  if (open_ && spec_.table.resamples) ++*open_;
+  if (open_ && spec_.table.resamples()) ++*open_;
   newest->second.ms = reading.ms;
   std::size_t& place = newest->second.place;
-  if (!spec_.table.resamples && place < readings_.size() &&
+  if (!spec_.table.resamples() && place < readings_.size() &&
       readings_[place].sensor == reading.sensor && interval_of(readings_[place]) == interval) {
     merge_readings(reading, readings_[place]);
     return false;
@@ -132,7 +132,7 @@ Status IntervalRows::write(const std::vector<SensorColumn>& sensors, const std::
   held.reserve(sensors.size());
   for (const SensorColumn& sensor : sensors) held.push_back(&end.held[sensor.name]);
   SensorRow row{.group = group};
-  if (spec_.table.resamples) return write_readings(sensors, held, row, visit);
+  if (spec_.table.resamples()) return write_readings(sensors, held, row, visit);
   const auto write_row = [&](std::int64_t interval, const SensorReading& reading) {
     row.line = reading.line;
     row.time = time_on_clock_of(reading, interval * spec_.table.interval_ms);

@@ -76,7 +76,7 @@ class IntervalTable final : public Table {
     forms_ = NumberForms(start->separator);
     auto columns = find_reading_columns(*start, spec_, spec_.series.time_columns);
     if (!columns) return columns.error();
-    is_plain_ = spec_.table.resamples && spec_.series.forecasts() && !columns->is_long();
+    is_plain_ = spec_.table.resamples() && spec_.series.forecasts() && !columns->is_long();
     if (is_plain_) return start;
     for (const std::size_t column : columns->times) time_names_.push_back(columns->names[column]);
     first_columns_ = *columns;
@@ -113,7 +113,7 @@ class IntervalTable final : public Table {
   using Place = std::optional<std::uint32_t>;  // in sensors_; none if the sensor is not used
 
   Cells header_names() const {
-    const bool may_be_plain = spec_.table.resamples && spec_.series.forecasts() &&
+    const bool may_be_plain = spec_.table.resamples() && spec_.series.forecasts() &&
                               spec_.table.sensor_columns.empty() &&
                               spec_.table.value_column.empty();
     return may_be_plain ? wanted_columns(reading_) : reading_columns_wanted(spec_);
@@ -252,7 +252,7 @@ class IntervalTable final : public Table {
   bool has_enough() const {
     if (held_ <= kWaitingMax || until_ != kNoInterval) return false;
     if (again_ || is_begun_) return !again_ || back_ms_ == 0;
-    return spec_.table.resamples && back_ms_ <= kLateMsMax &&
+    return spec_.table.resamples() && back_ms_ <= kLateMsMax &&
            std::ranges::all_of(
                groups_, [&](const auto& group) { return has_all_sensors(group.second.rows); });
   }
@@ -444,7 +444,7 @@ class IntervalTable final : public Table {
     const std::size_t first = cells.size();
     cells.resize(first + sensors_.size());
     for (const auto& [sensor, value] : row.values) cells[first + sensor] = value.shown();
-    for (std::size_t i = 0; spec_.table.resamples && i < sensors_.size(); ++i)
+    for (std::size_t i = 0; spec_.table.resamples() && i < sensors_.size(); ++i)
       if (const auto& unit = sensors_[i].unit) cells[first + i] = SensorValue{0, *unit}.shown();
     return cells;
   }

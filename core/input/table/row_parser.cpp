@@ -137,7 +137,7 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
 }
 
 Status RowParser::add(const SensorRow& readings, std::size_t sensors_count) {
-  if (!reading_.spec.table.resamples)
+  if (!reading_.spec.table.resamples())
     if (auto counted = reading_.count_interval(readings.is_held); !counted) return counted;
   InputRow row{.line = readings.line};
   std::ranges::fill(features_, NAN);
@@ -152,7 +152,7 @@ Status RowParser::add(const SensorRow& readings, std::size_t sensors_count) {
     if (value != nullptr && given.number) {
       is_valid = take_number(*given.number, *value) &&
                  (given.text.empty() || convert_unit(given.text, column, *value));
-    } else if (value != nullptr && given.text.empty() && reading_.spec.table.resamples) {
+    } else if (value != nullptr && given.text.empty() && reading_.spec.table.resamples()) {
       *value = kUnavailable;
     } else {
       is_valid = parse_cell(given.text, place, row);
@@ -207,7 +207,7 @@ bool RowParser::parse_cell(std::string_view cell, std::size_t place, InputRow& r
 bool RowParser::parse_value(std::string_view text, std::size_t line, float& value) {
   value = NAN;
   const auto number = forms_.parse(text, line);
-  if (!number && reading_.spec.table.resamples && (text == "unavailable" || text == "unknown")) {
+  if (!number && reading_.spec.table.resamples() && (text == "unavailable" || text == "unknown")) {
     value = kUnavailable;
     return true;
   }

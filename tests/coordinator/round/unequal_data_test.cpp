@@ -122,9 +122,16 @@ TEST_CASE("older agents are refused for the zone of a file", "[coordinator][roun
   CHECK(setting_unknown_to(kJobVersion, job).empty());
 }
 
+TEST_CASE("older agents are refused for states", "[coordinator][round]") {
+  Job job;
+  job.data.table.resampling = Resampling::States;
+  CHECK(setting_unknown_to(6, job) == "data.resample = \"states\"");
+  CHECK(setting_unknown_to(kJobVersion, job).empty());
+}
+
 TEST_CASE("older agents resample only forecasts", "[coordinator][round]") {
   Job job;
-  job.data.table.resamples = true;
+  job.data.table.resampling = Resampling::Means;
   CHECK(setting_unknown_to(5, job) == "data.resample without data.ahead");
   CHECK(setting_unknown_to(kJobVersion, job).empty());
   job.data.series.ahead_rows = 1;

@@ -68,7 +68,7 @@ DataSpec single_rows(std::int64_t interval) {
   DataSpec spec;
   spec.format = "csv";
   spec.feature_columns = {"x"};
-  spec.table.resamples = true;
+  spec.table.resampling = Resampling::Means;
   spec.table.interval_ms = 1000 * interval;
   spec.series.group_column = "device";
   return spec;
@@ -244,7 +244,7 @@ TEST_CASE("a device that mostly rests keeps its state, and the share is named", 
 TEST_CASE("a state holds until its next line or `unavailable`, for at most a week",
           "[resampling]") {
   for (DataSpec spec : {forecast(1800), single_rows(1800)}) {
-    spec.series.gap_s = kStateHoldS;
+    spec.table.resampling = Resampling::States;
     Dice dice(7);
     Log log;
     for (std::int64_t day = 0; day < 6; ++day) {
@@ -263,6 +263,23 @@ TEST_CASE("a state holds until its next line or `unavailable`, for at most a wee
       CHECK(parse_csv(spec, view_bytes(text), "t")->notes().series.find("from 3 series") !=
             std::string::npos);
   }
+}
+
+TEST_CASE("a long data.gap_s alone lets windows span the time in which a state is unavailable",
+          "[resampling]") {
+  Log before, after;
+  Dice(7).append(before, 0, kDay, 300, 300);
+  Dice(8).append(after, 2 * kDay, 3 * kDay, 300, 300);
+  std::string text = table_of({{"a", before}}, true);
+  text += std::to_string(kStart + kDay + 300) + ",a,x,unavailable\n";
+  for (const auto& reading : after) text += line_of(reading, "a,x");
+  DataSpec spec = forecast(1800);
+  spec.series.gap_s = 7 * kDay;
+  CHECK_THAT(parse_csv(spec, view_bytes(text), "t")->notes().series,
+             Catch::Contains("from 1 series"));
+  spec.table.resampling = Resampling::States;
+  CHECK_THAT(parse_csv(spec, view_bytes(text), "t")->notes().series,
+             Catch::Contains("from 2 series"));
 }
 
 TEST_CASE("an interval that would make millions of rows is refused", "[resampling][slow]") {
@@ -327,7 +344,7 @@ TEST_CASE("a long table that needs several passes gives the rows of an ordered o
   spec.feature_columns = {"x", "z"};
   spec.series.group_column.clear();
   for (const bool resamples : {false, true}) {
-    spec.table.resamples = resamples;
+    spec.table.resampling = resamples ? Resampling::Means : Resampling::None;
     for (const std::string* text : {&ordered, &blocks})
       CHECK((Rows(spec, *text).devices[""] == log));
   }
