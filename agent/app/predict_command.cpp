@@ -54,11 +54,12 @@ std::string board_of(const FollowOptions& options, const AgentConfig& config) {
   return host;
 }
 
-/// The name of the model's file tells its job, because the file need not exist yet.
+/// The name of the file, NAME.JOB.safetensors, tells the job, because the file need not exist yet.
 std::string data_of_model(const AgentConfig& config, const std::string& model) {
-  for (const auto& [job, path] : config.job_paths)
-    if (("/" + model).ends_with("/model." + job + ".safetensors")) return path;
-  return config.data_path;
+  const std::string name = model.substr(model.rfind('/') + 1);
+  const std::size_t first = name.find('.'), last = name.rfind('.');
+  if (first == last) return config.data_path;
+  return config.data_path_of(name.substr(first + 1, last - first - 1));
 }
 
 Result<FollowSetup> setup_of(const FollowOptions& options) {

@@ -41,6 +41,16 @@ class Predictions(BrokerScene):
     def wait_for_sensors(self, keys: set[str]) -> None:
         self.wait_for(lambda: {topic.split("/")[3] for topic in self.retained("homeassistant/#")} == keys)
 
+    def test_a_model_follows_the_log_of_its_job(self) -> None:
+        self.train(CLASSES)
+        (self.folder / "other.csv").write_bytes((self.folder / "boards/a.csv").read_bytes())
+        (self.folder / "agent.toml").write_text('data = { path = "other.csv", paths.room = "boards/a.csv" }\n')
+        for name, log in ("model.room", "a.csv"), ("pi.room", "a.csv"), ("pi.old.room", "other.csv"):
+            (self.folder / f"{name}.safetensors").symlink_to("m.safetensors")
+            service = self.serve(f"{name}.safetensors", "--config agent.toml --name pi")
+            service.stop()
+            self.assertRegex(service.output(), rf"following \S*{log}")
+
     def test_a_rebooted_board_replaces_its_dead_connection(self) -> None:
         self.train(CLASSES)
         first = self.serve()
