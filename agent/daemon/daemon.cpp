@@ -157,6 +157,7 @@ void AgentDaemon::leave_run() {
 
 void AgentDaemon::free_run() {
   return_freed_memory();
+  earlier_votes_ += run_->session().votes();
   run_.reset();
   model_.end_run();
   after_run_();
@@ -276,7 +277,7 @@ void AgentDaemon::report_status() {
   next_status_ = steady_now() + kStatusEvery;
   const Traffic traffic = transport_.traffic();
   log_info("{}; {} votes cast, {} bytes sent, {} bytes received", run_->session().status_line(),
-           run_->session().votes(), traffic.sent, traffic.received);
+           earlier_votes_ + run_->session().votes(), traffic.sent, traffic.received);
 }
 
 }  // namespace signet

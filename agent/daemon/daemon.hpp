@@ -94,6 +94,7 @@ class AgentDaemon {
   std::function<void()> after_run_;  // empty: the daemon ends with its run
   Instant next_run_from_{};
   Instant next_status_;
+  std::uint64_t earlier_votes_ = 0;      // of the runs before run_
   std::uint64_t connections_ = 0;        // connections that were established
   std::uint64_t handshakes_failed_ = 0;  // since the last established connection
   ServiceManager service_;
