@@ -73,7 +73,8 @@ void note_unused_names(const DataFiles& files, const std::vector<std::string>& c
     };
     if (std::ranges::none_of(columns, is_renamed))
       finding.details.push_back("data.rename: these data have no column or topic " +
-                                quoted_text(own) + "; check its spelling");
+                                quoted_text(own) +
+                                "; unless it is for another job, check its spelling");
   }
 }
 

@@ -54,7 +54,9 @@ std::string held_out_table(const std::vector<std::string>& names, const Compared
     text += row(names[i], held.boards[i], adapted_on(names[i], adapted));
   text += row(all, held.all, adapted.all.adapted);
   if (names.size() > 1)
-    text += "  A board's own samples do not test what only other boards have seen; --test can\n";
+    text +=
+        "  A board's own samples do not test what only other boards have seen. Use --test for "
+        "that.\n";
   return text;
 }
 

@@ -97,7 +97,8 @@ TEST_CASE("doctor names an entry of data.rename that matches nothing", "[agent][
   CHECK(found.level == Level::Ok);
   REQUIRE(found.details.size() == 3);
   CHECK(found.details[2] ==
-        "data.rename: these data have no column or topic 'tmep'; check its spelling");
+        "data.rename: these data have no column or topic 'tmep'; unless it is for another job, "
+        "check its spelling");
 }
 
 TEST_CASE("doctor names the key of the job that a log needs", "[agent][doctor]") {
