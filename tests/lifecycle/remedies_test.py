@@ -257,6 +257,7 @@ class Remedies(FleetCase):
             path.unlink()
         self.fleet.serve()
         self.fleet.switch_on("b")
+        self.fleet.await_boards()
         self.run_command(self.remedy("no_model"))
         self.assertEqual(self.states()["b"], ("current", "1"))
         self.ends_well()
