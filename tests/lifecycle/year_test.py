@@ -67,6 +67,7 @@ class Year:
         # board is judged again after the next quiet week with a good run, once its log has three weeks.
         self.excused = set()
         self.in_old_unit = set()  # boards with the model of a repaired week, until another one or a quiet week
+        self.misled = set()  # boards with the model of a week with liars
         self.counts = collections.Counter()
         self.complaints = []
         self.run_s = 1.0
@@ -276,6 +277,10 @@ class Year:
             if earlier != self.in_use[board]:
                 self.in_old_unit -= {board}
                 self.in_old_unit |= {board} if event == "repaired unit" else set()
+                self.misled = self.misled | {board} if event == "liars" else self.misled - {board}
+            # A new log is too short to show that the next model is better than that of the liars.
+            if board in self.misled and event == "new log" and decision["state"] == "declined":
+                new.pop(board, None)
             if self.kind == "external":  # Signet cannot predict with it.
                 require(not offered or earlier != self.in_use[board], f"{board} has not taken the model")
                 self.check_parameters(board, event)
