@@ -56,6 +56,8 @@ Attendance of_voter(const Member& member, const RoundMachine& machine) {
     return {Absence::NoTrainer, why};
   const std::uint64_t lacked = rounds_lacked(member, all, machine.rounds_closed());
   if (lacked == 0) return {};
+  // Its agent gives up after several crashes of the trainer, and may return late in the run.
+  if (member.attended == 0 && is_about_trainer(why)) return {Absence::NoTrainer, why};
   if (2 * member.abstentions >= lacked && !is_slowed(why))
     return because_of(why, member.last_abstention_kind == Abstention::Paused ? Absence::Paused
                                                                              : Absence::UnfitData);

@@ -69,6 +69,16 @@ TEST_CASE("a board that has not taken part has the reason for that", "[coordinat
         }) == Attendance{Absence::Off});
 }
 
+TEST_CASE("a board that returns late and has no trainer is not taken for one that was off",
+          "[coordinator][round]") {
+  const std::string why = "no trainer is connected";
+  CHECK(of_bob([&](RoundFixture& f, int round) {
+          if (round == 0) f.tell(RoundFixture::peer_of("bob"), test::leaving("stopped"));
+          if (round == 150) f.join("bob");
+          if (round >= 150) f.pause("bob", why);
+        }) == Attendance{Absence::NoTrainer, why});
+}
+
 TEST_CASE("a log has shrunk if it has under a tenth of its usual samples", "[coordinator][round]") {
   RoundFixture fixture(job_of(kRounds));
   fixture.machine().await_boards({.usual_samples = {{"ada", 100}, {"bob", 101}}}, fixture.now);
