@@ -11,6 +11,12 @@ namespace signet {
 /// A comparison on fewer held-out samples than this shows next to nothing.
 inline constexpr std::size_t kComparedSamplesMin = 20;
 
+/// Two models on the same held-out samples, which neither has trained on.
+struct Comparison {
+  std::size_t samples = 0;
+  double error = 0, old_error = 0;  ///< means; of a classifier, the shares of mistakes
+};
+
 /// All that a board knows about a new model and the old one.
 struct Evidence {
   bool forced = false;
@@ -19,13 +25,13 @@ struct Evidence {
   /// The board cannot read its data, and would lose its own model or one that fits its columns.
   bool needs_data = false;
   bool classifies = false;
-  std::size_t compared = 0;         ///< held-out samples that neither model has trained on
-  double error = 0, old_error = 0;  ///< means on those; of a classifier, the shares of mistakes
+  Comparison all = {};
+  Comparison later = {};  ///< on the samples that were logged after the old model's data
   /// The board's samples now, and when it took the old model.
   std::optional<std::uint64_t> samples = {}, old_samples = {};
 };
 
-enum class Decision { Take, Wait, DeclineNoise, DeclineWorse, DeclineFewSamples };
+enum class Decision { Take, TakeForLaterRows, Wait, DeclineNoise, DeclineWorse, DeclineFewSamples };
 
 Decision decide(const Evidence& evidence);
 

@@ -9,6 +9,7 @@
 #include "core/data/dataset.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "core/platform/log.hpp"
+#include "core/predict/evaluation/trained_part.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {
@@ -24,6 +25,21 @@ std::optional<SampleErrors> held_out_errors(const ModelCard& card,
   if (samples.size() < kComparedSamplesMin) return std::nullopt;
   auto errors = sample_errors(card, parameters, *data, samples, scale);
   return errors ? std::optional(*std::move(errors)) : std::nullopt;
+}
+
+/// Those of `errors`, from held_out_errors(), whose samples are later than the data of `old`.
+SampleErrors later_errors(const SampleErrors& errors, const ModelCard& old, const Dataset& data,
+                          double share, const ErrorScale& scale) {
+  const auto samples = samples_to_compare(data, share, scale.classes);
+  SampleErrors later;
+  for (std::size_t i = 0; i < samples.size(); ++i)
+    if (is_after_training(old, data, samples[i])) later.errors.push_back(errors.errors[i]);
+  return later;
+}
+
+Comparison comparison_of(const SampleErrors& errors, const SampleErrors& old) {
+  if (errors.errors.empty() || old.errors.empty()) return {};
+  return {errors.errors.size(), errors.mean(), old.mean()};
 }
 
 /// The board's data as the old model reads them; null if it cannot.
@@ -59,9 +75,9 @@ void compare_models(const Contest& contest, const StoredModel& old, Measurement&
   const auto old_errors = held_out_errors(old_card, reference ? *reference : old.model.parameters,
                                           data.get(), share, scale);
   if (!old_errors) return;
-  found.evidence.compared = errors->errors.size();
-  found.evidence.error = errors->mean();
-  found.evidence.old_error = old_errors->mean();
+  found.evidence.all = comparison_of(*errors, *old_errors);
+  found.evidence.later = comparison_of(later_errors(*errors, old_card, *own.data, share, scale),
+                                       later_errors(*old_errors, old_card, *data, share, scale));
   found.compared = errors->score;
   found.old_compared = old_errors->score;
   if (scale.classes) return;

@@ -49,12 +49,15 @@ Choice not_written(const Error& error) {
 
 Choice choice_for(const Measurement& found, const Error& data_error) {
   const Evidence& evidence = found.evidence;
-  const std::string figures = evidence.compared == 0
+  const std::string figures = evidence.all.samples == 0
                                   ? found.why_not_compared
                                   : figures_text(found.compared, found.old_compared) + " on " +
-                                        counted(evidence.compared, "held-out sample");
+                                        counted(evidence.all.samples, "held-out sample");
   switch (decide(evidence)) {
     case Decision::Take: break;
+    case Decision::TakeForLaterRows:
+      return {OfferOutcome::Taken, "it is better on the newest rows, although it has " + figures,
+              found.score};
     case Decision::Wait:
       return {OfferOutcome::Failed,
               "the board cannot use its data to check the model: " + public_data_error(data_error)};

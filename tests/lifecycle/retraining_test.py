@@ -322,6 +322,24 @@ class Retraining(FleetCase):
                     "model.loss": '"mean_squared_error"'})
         self.assertIn("another task", self.await_state("a", "current")["reason"])
 
+    def test_a_model_that_follows_a_lasting_change_is_taken(self):
+        """Four fifths of the second log are from before the change, and there the old model is exact."""
+        dice = random.Random(1)
+        lines = ["time,u,y\n"]
+        for minute in range(100 * 60):
+            u = dice.gauss(0, 1)
+            time = f"2025-01-{1 + minute // 1440:02} {minute // 60 % 24:02}:{minute % 60:02}"
+            lines.append(f"{time},{u:.3f},{u if minute < 80 * 60 else -u:.3f}\n")
+        job = {**WEAK, "data.label": "", "data.targets": '["y"]', "data.features": '["u"]', "data.stretch": '"1h"',
+               "model.loss": '"mean_squared_error"'}
+        self.open()
+        self.add("a", text="".join(lines[:1 + 80 * 60]))
+        self.train(job)
+        write(self.fleet.log("a"), "".join(lines))
+        self.train(job)
+        self.assertEqual(self.states(), {"a": ("current", "2")})
+        self.assertIn("it is better on the newest rows", self.fleet.models()["a"]["reason"])
+
     def test_a_class_that_was_given_up_does_not_count_in_the_comparison(self):
         self.open("a")
         self.add("b", text=rows(1500, 1, classes=4))

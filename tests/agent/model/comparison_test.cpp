@@ -79,9 +79,7 @@ TEST_CASE("a board takes a model unless its error is over a tenth higher", "[age
   const auto with = [](double error, bool classifies) {
     return decide({.has_rival = true,
                    .classifies = classifies,
-                   .compared = 100,
-                   .error = error,
-                   .old_error = 0.2,
+                   .all = {100, error, 0.2},
                    .samples = 1,
                    .old_samples = 1000});
   };
@@ -92,14 +90,31 @@ TEST_CASE("a board takes a model unless its error is over a tenth higher", "[age
   CHECK(with(HUGE_VAL, false) == Decision::DeclineWorse);
 }
 
+TEST_CASE("few samples must show a larger difference", "[agent][decision]") {
+  const auto with = [](std::size_t samples, double error) {
+    return decide({.has_rival = true, .all = {samples, error, 1}});
+  };
+  CHECK(with(25, 1.19) == Decision::Take);
+  CHECK(with(25, 1.21) == Decision::DeclineWorse);
+  CHECK(with(10'000, 1.09) == Decision::Take);
+  CHECK(with(10'000, 1.11) == Decision::DeclineWorse);
+}
+
+TEST_CASE("a worse model is taken if it is clearly better on the later samples",
+          "[agent][decision]") {
+  const auto with = [](double error, Comparison later) {
+    return decide({.has_rival = true, .all = {500, error, 1}, .later = later});
+  };
+  CHECK(with(2, {25, 1, 1.21}) == Decision::TakeForLaterRows);
+  CHECK(with(2, {25, 1, 1.19}) == Decision::DeclineWorse);
+  CHECK(with(2, {19, 1, 9}) == Decision::DeclineWorse);
+  CHECK(with(HUGE_VAL, {25, 1, 9}) == Decision::DeclineWorse);
+  CHECK(with(1, {25, 9, 1}) == Decision::Take);
+}
+
 TEST_CASE("without a comparison, a model needs half of the old one's samples",
           "[agent][decision]") {
-  Evidence evidence{.has_rival = true,
-                    .compared = 19,
-                    .error = 9,
-                    .old_error = 1,
-                    .samples = 500,
-                    .old_samples = 1000};
+  Evidence evidence{.has_rival = true, .all = {19, 9, 1}, .samples = 500, .old_samples = 1000};
   CHECK(decide(evidence) == Decision::Take);
   evidence.samples = 499;
   CHECK(decide(evidence) == Decision::DeclineFewSamples);
@@ -108,7 +123,7 @@ TEST_CASE("without a comparison, a model needs half of the old one's samples",
 }
 
 TEST_CASE("the first rule that applies decides", "[agent][decision]") {
-  Evidence evidence{.has_rival = true, .compared = 20, .error = 9, .old_error = 1};
+  Evidence evidence{.has_rival = true, .all = {20, 9, 1}};
   CHECK(decide(evidence) == Decision::DeclineWorse);
   evidence.has_rival = false;
   CHECK(decide(evidence) == Decision::Take);
