@@ -55,9 +55,13 @@ std::string board_of(const FollowOptions& options, const AgentConfig& config) {
 }
 
 /// The name of the file, NAME.JOB.safetensors, tells the job, because the file need not exist yet.
-std::string data_of_model(const AgentConfig& config, const std::string& model) {
+/// Both names may contain dots.
+std::string data_of_model(const FollowOptions& options, const AgentConfig& config) {
+  const std::string& model = options.predict.model;
   const std::string name = model.substr(model.rfind('/') + 1);
-  const std::size_t first = name.find('.'), last = name.rfind('.');
+  const std::string board = options.name.value_or(config.name);
+  const std::size_t first = name.starts_with(board + ".") ? board.size() : name.find('.');
+  const std::size_t last = name.rfind('.');
   if (first == last) return config.data_path;
   return config.data_path_of(name.substr(first + 1, last - first - 1));
 }
@@ -71,8 +75,7 @@ Result<FollowSetup> setup_of(const FollowOptions& options) {
   FollowSetup setup{options.predict, machine_io(), *broker, ""};
   setup.io.files.renamed = config->renamed;
   if (setup.broker && !options.once) setup.board = board_of(options, *config);
-  if (!options.once)
-    setup.options.data = options.path.value_or(data_of_model(*config, options.predict.model));
+  if (!options.once) setup.options.data = options.path.value_or(data_of_model(options, *config));
   if (setup.options.data.empty())
     return Error{ErrorKind::Missing,
                  "data.path: is not set; give --follow PATH, or set path in [data] of " +

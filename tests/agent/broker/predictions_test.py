@@ -45,9 +45,10 @@ class Predictions(BrokerScene):
         self.train(CLASSES)
         (self.folder / "other.csv").write_bytes((self.folder / "boards/a.csv").read_bytes())
         (self.folder / "agent.toml").write_text('data = { path = "other.csv", paths.room = "boards/a.csv" }\n')
-        for name, log in ("model.room", "a.csv"), ("pi.room", "a.csv"), ("pi.old.room", "other.csv"):
+        for name, board, log in (("model.room", "pi", "a.csv"), ("pi.room", "pi", "a.csv"),
+                                 ("pi.old.room", "pi", "other.csv"), ("pi.2.room", "pi.2", "a.csv")):
             (self.folder / f"{name}.safetensors").symlink_to("m.safetensors")
-            service = self.serve(f"{name}.safetensors", "--config agent.toml --name pi")
+            service = self.serve(f"{name}.safetensors", f"--config agent.toml --name {board}")
             service.stop()
             self.assertRegex(service.output(), rf"following \S*{log}")
 
