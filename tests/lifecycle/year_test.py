@@ -39,6 +39,7 @@ CONNECTED = {"pause": "paused", "slow": "too_slow", "restarted log": "shrunken_l
              "late crash": "no_trainer"}
 ABSENCES = ("away", *CONNECTED)
 NO_COORDINATOR, FAILED, STOPPED, USELESS = 6, 8, 10, 12
+OWN_SCALE = 'normalise = "board"'
 NEW_MODEL_EVERY = 3  # weeks
 FIRST_WEEK = max(WEEKS_KEPT.values())
 
@@ -195,6 +196,8 @@ class Year:
             said, errors = run.communicate(timeout=300)
         for liar in liars:
             liar.end(signal.SIGKILL)
+        if not event and run.returncode == USELESS and OWN_SCALE in said + errors and OWN_SCALE not in self.job:
+            return self.train_with_own_scales()
         allowed = {"stop": [STOPPED], "kills": [0, USELESS, NO_COORDINATOR], "": [0]}.get(event, [0, USELESS, FAILED])
         require(run.returncode in allowed, f"the run ended with {run.returncode}: {said}{errors}")
         self.fleet.await_coordinator()
@@ -214,6 +217,14 @@ class Year:
             self.fleet.signet("forget", f"liar{index}")
         offered = self.fleet.path("runs", number, "offered")
         return content(offered) if os.path.exists(offered) else None
+
+    def train_with_own_scales(self):
+        """Follows the run's warning, which must help. The loads of the forecasts differ fortyfold."""
+        require(self.kind == "forecast", "a quiet week has no useful model")
+        self.job = self.job.replace("[data]\n", f"[data]\n{OWN_SCALE}\n")
+        write(self.fleet.path("job.toml"), self.job)
+        self.counts["followed warning"] += 1
+        return self.train("")
 
     def stall(self):
         agent = self.fleet.agents[self.dice.choice(sorted(self.fleet.agents))].starts[-1]
@@ -275,6 +286,8 @@ class Year:
             earlier, self.in_use[board] = self.in_use.get(board), content(model)
             self.counts["kept" if earlier == self.in_use[board] else "replaced"] += 1
             if earlier != self.in_use[board]:
+                if board in self.in_old_unit and event == "wrong unit":  # It has no sound model to keep.
+                    self.scorer.best.pop(board, None)
                 self.in_old_unit -= {board}
                 self.in_old_unit |= {board} if event == "repaired unit" else set()
                 self.misled = self.misled | {board} if event == "liars" else self.misled - {board}
