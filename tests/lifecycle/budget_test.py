@@ -113,6 +113,7 @@ class Privacy(unittest.TestCase):
         for board, text in (("many", rows(3000)), ("few", rows(3)), ("noise", rows(900, ("off", "on")))):
             self.add(board, text)
         self.add("open", rows(10), "")
+        fleet.await_boards()
         wait_for("the budgets", lambda: list(self.budgets().values()).count([5, 0, 5]) == 3, 0.03)
         self.assertEqual(self.budgets()["open"], [None] * 3)
         fleet.switch_off("open")

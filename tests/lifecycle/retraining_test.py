@@ -144,7 +144,7 @@ class Retraining(FleetCase):
                 wait_for("rounds", lambda: self.fleet.ask("status")["training_s"] > 0.5)
                 self.fleet.ask("stop")
                 self.assertEqual(waiting.wait(), STOPPED)
-        self.assertTrue(os.path.exists(self.fleet.model("a", "other")))
+        wait_for("the first model of the other job", lambda: os.path.exists(self.fleet.model("a", "other")), 0.05)
         write(self.fleet.log("a"), rows(1500, 1, wrong=1))
         self.fleet.agents["a"].kill()
         self.assertIn("not clearly better than the trivial answer", self.train(code=USELESS))
