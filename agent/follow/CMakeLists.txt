@@ -5,7 +5,7 @@ target_link_libraries(signet_live_error PRIVATE signet::platform signet::warning
 
 # Predictions as a service.
 add_library(signet_agent_follow STATIC
-  blindness.cpp forecast_record.cpp known_file.cpp known_rows.cpp recent_errors.cpp
+  forecast_record.cpp known_file.cpp known_rows.cpp outage_watch.cpp recent_errors.cpp
   file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp line_splitter.cpp log_files.cpp
   log_reader.cpp model_watch.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
 add_library(signet::agent_follow ALIAS signet_agent_follow)

@@ -35,7 +35,7 @@ class FollowedTable final : public SampleSink {
     if (!done && !has_other_model_ && service_.runs()) {
       service_.warn(located(done.error()).message +
                     "; predictions are paused until a new header line or a new file appears");
-      service_.blindness().add_failure(located(done.error()).message);
+      service_.outage_watch().add_failure(located(done.error()).message);
       if (!next_) reader_.skip_table();
     }
     return lines_ > 0 ? std::move(next_) : std::nullopt;
@@ -66,11 +66,11 @@ class FollowedTable final : public SampleSink {
     const FilePlace& place = problem.place;
     if (place.file == name_ && place.line > 0 && is_old(place.line)) return {};
     service_.warn(located(problem).message);
-    service_.blindness().add_unusable("the rows cannot be read: " + located(problem).message);
+    service_.outage_watch().add_unusable("the rows cannot be read: " + located(problem).message);
     return {};
   }
   Status add_unusable(const std::string& /*file*/, const std::string& why) override {
-    service_.blindness().add_unusable(why);
+    service_.outage_watch().add_unusable(why);
     return {};
   }
   /// The summary at the end of a table would repeat earlier warnings.

@@ -160,7 +160,7 @@ FollowedPath PredictionService::followed() {
 void PredictionService::begin(bool names_files) {
   if (names_files) format_.file = "";
   // Photos and recordings arrive when something happens.
-  if (trained_) blindness_.begin(steady_now(), spec_.series.rows + spec_.series.step);
+  if (trained_) outage_watch_.begin(steady_now(), spec_.series.rows + spec_.series.step);
   watch_.add(folder_of(link_target(setup_.options.data)));
   log_info("waiting for new samples in {}; existing samples get no prediction",
            setup_.options.data);
@@ -173,7 +173,7 @@ bool PredictionService::runs() {
 }
 
 std::string PredictionService::status_text() const {
-  if (!blind_.empty()) return "no predictions, because " + blind_;
+  if (!outage_.empty()) return "no predictions, because " + outage_;
   std::string text = fmt::format("{} predictions for {}; model of {}", answers_,
                                  setup_.options.data, model_->origin);
   if (const auto live = record_.recent().of_all())
@@ -185,7 +185,7 @@ std::string PredictionService::status_text() const {
 void PredictionService::wait(Instant due, int input) {
   const Instant now = steady_now();
   if (due > now) publish_recalled();
-  report_blindness(now);
+  report_outage(now);
   record_.save(now);
   if (model_ && manager_.listens(now)) manager_.say(now, status_text());
   const Duration time = std::max(now, std::min({due, manager_.due(), now + kWaitMax})) - now;
@@ -204,7 +204,7 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
                                std::optional<std::int64_t> time_ms) {
   if (places.empty() || code_) return;
   remember(places);
-  blindness_.add_answer(steady_now());
+  outage_watch_.add_answer(steady_now());
   const WrittenTime otherwise = local_time(time_ms);
   for (SamplePlace& place : places)
     if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
@@ -219,7 +219,7 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   // The journal would keep each of them on the memory card.
   if (!publisher_ || !manager_.present())
     print(prediction_lines(card(), format_, predictions, places));
-  report_blindness(steady_now());
+  report_outage(steady_now());
 }
 
 void PredictionService::recall(const std::string& file, std::span<const float> features,
@@ -361,13 +361,13 @@ void PredictionService::remember(std::span<const SamplePlace> places) {
   for (const SamplePlace& place : places) {
     known_.add(place);
     if (place.time && !place.time->is_ambiguous())
-      blindness_.add_sample(place.group, place.time->latest_utc_ms(0));
+      outage_watch_.add_sample(place.group, place.time->latest_utc_ms(0));
   }
 }
 
-void PredictionService::report_blindness(Instant now) {
-  const std::string why = blindness_.reason(now);
-  const bool changed = why.empty() != std::exchange(blind_, why).empty();
+void PredictionService::report_outage(Instant now) {
+  const std::string why = outage_watch_.reason(now);
+  const bool changed = why.empty() != std::exchange(outage_, why).empty();
   if (publisher_)
     publisher_->set_available(why.empty() && (has_forecast_ || !spec_.series.forecasts()));
   if (!changed) return;

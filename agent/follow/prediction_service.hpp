@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "agent/follow/blindness.hpp"
 #include "agent/follow/folder_watch.hpp"
 #include "agent/follow/follow.hpp"
 #include "agent/follow/followed_path.hpp"
@@ -16,6 +15,7 @@
 #include "agent/follow/known_file.hpp"
 #include "agent/follow/known_rows.hpp"
 #include "agent/follow/model_watch.hpp"
+#include "agent/follow/outage_watch.hpp"
 #include "agent/follow/publisher.hpp"
 #include "core/platform/process/service.hpp"
 #include "core/platform/process/signals.hpp"
@@ -60,7 +60,7 @@ class PredictionService {
   void recall(const std::string& file, std::span<const float> features,
               std::span<const SamplePlace> places);
   /// Learns of rows that give no prediction.
-  Blindness& blindness() { return blindness_; }
+  OutageWatch& outage_watch() { return outage_watch_; }
   /// Logs a warning; of a flood, one a minute.
   void warn(const std::string& text);
 
@@ -85,7 +85,7 @@ class PredictionService {
   void publish_recalled();
   void note_doubts(std::span<const float> features, std::span<const SamplePlace> places);
   void remember(std::span<const SamplePlace> places);
-  void report_blindness(Instant now);
+  void report_outage(Instant now);
 
   FollowSetup setup_;
   Waker waker_;
@@ -97,8 +97,8 @@ class PredictionService {
   DataSpec spec_;
   std::optional<TrainedInputs> trained_;
   KnownRows known_;
-  Blindness blindness_;
-  std::string blind_;  // why there are no predictions, as last reported
+  OutageWatch outage_watch_;
+  std::string outage_;  // why there are no predictions, as last reported
   PredictionFormat format_;
   AnswerStream stream_;
   ForecastRecord record_{setup_.options, stream_.intervals(),

@@ -23,11 +23,11 @@ class ServiceSink final : public SampleSink {
   }
   Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
     service_.warn(problem.message);
-    service_.blindness().add_unusable("the rows cannot be read: " + problem.message);
+    service_.outage_watch().add_unusable("the rows cannot be read: " + problem.message);
     return {};
   }
   Status add_unusable(const std::string& /*file*/, const std::string& why) override {
-    service_.blindness().add_unusable(why);
+    service_.outage_watch().add_unusable(why);
     return {};
   }
   const TrainedInputs* trained() const override { return service_.trained(); }

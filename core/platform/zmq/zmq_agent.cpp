@@ -19,12 +19,12 @@ namespace zeromq {
 /// Time for the last successful address before the others are tried as well.
 constexpr Duration kHeadStart = std::chrono::milliseconds(250);
 /// Interval for retrying an address that rejected a connection, because libzmq does not retry then.
-constexpr Duration kTurnedDown = std::chrono::seconds(1);
+constexpr Duration kRetryRejected = std::chrono::seconds(1);
 /// Addresses that are tried in parallel; further ones follow later.
 constexpr std::size_t kAtOnce = 30;
 constexpr Duration kNextOnes = std::chrono::seconds(10);
-// Milliseconds. The first is the longest pause between two attempts.
-constexpr int kRetryMost = 2000, kConnectMost = 3000;
+// The first is the longest pause between two attempts.
+constexpr int kRetryMaxMs = 2000, kConnectMaxMs = 3000;
 
 Result<Endpoint> address_of(const std::string& text) {
   auto address = parse_endpoint(text);
@@ -50,27 +50,29 @@ Result<std::vector<Endpoint>> addresses_of(const std::string& text) {
 
 /// An address with a protocol family. libzmq only tries the first address of a name, and
 /// coordinators often listen in one family only. Therefore a name is tried once for each family.
-struct Way {
+struct Route {
   Endpoint to;
   bool v6 = false;
 
-  bool operator==(const Way& other) const { return to.text() == other.to.text() && v6 == other.v6; }
+  bool operator==(const Route& other) const {
+    return to.text() == other.to.text() && v6 == other.v6;
+  }
 };
 
-std::vector<Way> ways_of(const std::vector<Endpoint>& addresses) {
-  std::vector<Way> ways;
+std::vector<Route> routes_of(const std::vector<Endpoint>& addresses) {
+  std::vector<Route> routes;
   for (const Endpoint& address : addresses)
     for (const bool v6 : {false, true})
-      if (!v6 || is_host_name(address.host)) ways.push_back({address, v6});
-  return ways;
+      if (!v6 || is_host_name(address.host)) routes.push_back({address, v6});
+  return routes;
 }
 
-/// A socket that repeatedly tries one way.
+/// A socket that repeatedly tries one route.
 struct Attempt {
-  Way way;
+  Route route;
   WatchedSocket dealer;
   ConnectionMonitor monitor;
-  bool turned_down = false;
+  bool rejected = false;
 
   void close_at_once() {
     monitor.close_at_once();
@@ -89,7 +91,7 @@ class Agent final : public AgentTransport {
     auto addresses = addresses_of(options.coordinator);
     if (!addresses) return addresses.error();
     fixed_ = addresses_ = std::move(*addresses);
-    ways_ = ways_of(addresses_);
+    routes_ = routes_of(addresses_);
     options_ = options;
     if (const int failed = error_of([&] { context_.emplace(1); }); failed != 0)
       return system_error(failed, options.coordinator, "no sockets");
@@ -100,12 +102,12 @@ class Agent final : public AgentTransport {
     if (port == update_port_ && (updates_ || port == 0)) return {};
     update_port_ = port;
     if (port == 0) return updates_.close_at_once(), Status();
-    return ways_.empty() ? Status() : connect_updates();
+    return routes_.empty() ? Status() : connect_updates();
   }
 
   Status reconnect() override {
     // The address accepted a connection, but sent no messages.
-    if (current_ != nullptr && !heard_) prefer(current_->way, false);
+    if (current_ != nullptr && !heard_) prefer(current_->route, false);
     return reconnect_now();
   }
 
@@ -166,7 +168,7 @@ class Agent final : public AgentTransport {
     const bool same = std::ranges::equal(now, addresses_, {}, &Endpoint::text, &Endpoint::text);
     if (same || connected()) return {};
     addresses_ = std::move(now);
-    ways_ = ways_of(addresses_);
+    routes_ = routes_of(addresses_);
     return reconnect_now();
   }
 
@@ -180,18 +182,18 @@ class Agent final : public AgentTransport {
 
   bool take_answer(Received& into) {
     if (current_ == nullptr || !current_->dealer.take(false, into, traffic_)) return false;
-    if (!std::exchange(heard_, true)) prefer(current_->way, true);
+    if (!std::exchange(heard_, true)) prefer(current_->route, true);
     return true;
   }
 
-  /// Moves `way` to the front or the end of the order.
-  void prefer(const Way& way, bool first) {
-    const auto at = std::ranges::find(ways_, way);
-    if (at == ways_.end()) return;
+  /// Moves `route` to the front or the end of the order.
+  void prefer(const Route& route, bool first) {
+    const auto at = std::ranges::find(routes_, route);
+    if (at == routes_.end()) return;
     if (first) {
-      std::rotate(ways_.begin(), at, at + 1);
+      std::rotate(routes_.begin(), at, at + 1);
     } else {
-      std::rotate(at, at + 1, ways_.end());
+      std::rotate(at, at + 1, routes_.end());
     }
   }
 
@@ -202,19 +204,19 @@ class Agent final : public AgentTransport {
     current_ = nullptr;
     connected_ = heard_ = false;
     connecting_since_ = steady_now();
-    others_at_ = ways_.size() > 1 ? connecting_since_ + kHeadStart : kNever;
-    if (ways_.empty()) return {};
-    auto connected = attempt(ways_.front());
+    others_at_ = routes_.size() > 1 ? connecting_since_ + kHeadStart : kNever;
+    if (routes_.empty()) return {};
+    auto connected = attempt(routes_.front());
     return connected && update_port_ != 0 ? connect_updates() : connected;
   }
 
-  /// Tries all other ways in parallel.
+  /// Tries all other routes in parallel.
   void try_others() {
     others_at_ = kNever;
-    for (const Way& way : ways_) {
-      const auto tried = [&way](const auto& attempt) { return attempt->way == way; };
+    for (const Route& route : routes_) {
+      const auto tried = [&route](const auto& attempt) { return attempt->route == route; };
       if (attempts_.size() < kAtOnce && std::ranges::none_of(attempts_, tried))
-        std::ignore = attempt(way);  // the address is valid; only the system can refuse
+        std::ignore = attempt(route);  // the address is valid; only the system can refuse
     }
   }
 
@@ -222,11 +224,10 @@ class Agent final : public AgentTransport {
   void try_again() {
     if (connected_) return;
     const Duration since = steady_now() - connecting_since_;
-    const bool turned_down =
-        std::ranges::any_of(attempts_, [](const auto& a) { return a->turned_down; });
-    if (ways_.size() > kAtOnce && since >= kNextOnes) {
-      std::rotate(ways_.begin(), ways_.begin() + kAtOnce, ways_.end());
-    } else if (!turned_down || since < kTurnedDown) {
+    const bool rejected = std::ranges::any_of(attempts_, [](const auto& a) { return a->rejected; });
+    if (routes_.size() > kAtOnce && since >= kNextOnes) {
+      std::rotate(routes_.begin(), routes_.begin() + kAtOnce, routes_.end());
+    } else if (!rejected || since < kRetryRejected) {
       return;
     }
     std::ignore = reconnect_now();
@@ -256,12 +257,12 @@ class Agent final : public AgentTransport {
   void take_news(Attempt& attempt, ConnectionMonitor::News news) {
     using News = ConnectionMonitor::News;
     switch (news) {
-      case News::Connected: return stands(attempt);
+      case News::Connected: return use_connection(attempt);
       case News::Lost:
         if (&attempt != current_) return;
         if (connected_) connecting_since_ = steady_now();
         connected_ = false;
-        if (ways_.size() > 1) others_at_ = connecting_since_ + kHeadStart;
+        if (routes_.size() > 1) others_at_ = connecting_since_ + kHeadStart;
         return;
       case News::Denied: trouble_ = Trouble::Denied; break;
       case News::NoCommonGround: trouble_ = Trouble::NoCommonGround; break;
@@ -270,10 +271,10 @@ class Agent final : public AgentTransport {
       case News::Closed:
       case News::Nothing: return;
     }
-    attempt.turned_down = true;
+    attempt.rejected = true;
   }
 
-  void stands(Attempt& attempt) {
+  void use_connection(Attempt& attempt) {
     const bool another = current_ != &attempt;
     current_ = &attempt;
     connected_ = true;
@@ -283,7 +284,7 @@ class Agent final : public AgentTransport {
     if (!another) return;
     heard_ = false;
     attempt.dealer.pending();  // resets the descriptor; no message has come yet
-    if (update_port_ != 0 && updates_way_ != attempt.way) std::ignore = connect_updates();
+    if (update_port_ != 0 && updates_route_ != attempt.route) std::ignore = connect_updates();
   }
 
   void keep_only(const Attempt& one) {
@@ -293,17 +294,17 @@ class Agent final : public AgentTransport {
   }
 
   /// libzmq resolves names on its I/O thread, which can take many seconds without a name server.
-  /// Each name gets its own context, so that other ways are not blocked.
-  zmq::context_t& context_for(const Way& way) {
-    if (!is_host_name(way.to.host)) return *context_;
-    return name_contexts_.try_emplace({way.to.host, way.v6}, 1).first->second;
+  /// Each name gets its own context, so that other routes are not blocked.
+  zmq::context_t& context_for(const Route& route) {
+    if (!is_host_name(route.to.host)) return *context_;
+    return name_contexts_.try_emplace({route.to.host, route.v6}, 1).first->second;
   }
 
-  Status attempt(const Way& way) {
+  Status attempt(const Route& route) {
     auto next = std::make_unique<Attempt>();
-    next->way = way;
+    next->route = route;
     Attempt& made = *next;
-    auto connected = connect(made.dealer, zmq::socket_type::dealer, way, &made.monitor);
+    auto connected = connect(made.dealer, zmq::socket_type::dealer, route, &made.monitor);
     if (connected) attempts_.push_back(std::move(next));
     return connected;
   }
@@ -311,21 +312,21 @@ class Agent final : public AgentTransport {
   /// Uses the address of the current connection, or the one that is tried first.
   Status connect_updates() {
     updates_.close_at_once();
-    updates_way_ = current_ == nullptr ? ways_.front() : current_->way;
-    const Way way{{updates_way_.to.host, update_port_}, updates_way_.v6};
-    return connect(updates_, zmq::socket_type::sub, way, nullptr);
+    updates_route_ = current_ == nullptr ? routes_.front() : current_->route;
+    const Route route{{updates_route_.to.host, update_port_}, updates_route_.v6};
+    return connect(updates_, zmq::socket_type::sub, route, nullptr);
   }
 
-  Status connect(WatchedSocket& watched, zmq::socket_type type, const Way& way,
+  Status connect(WatchedSocket& watched, zmq::socket_type type, const Route& route,
                  ConnectionMonitor* monitor) {
     zmq::socket_t socket;  // destroyed after its monitor
     const int failed = error_of([&] {
-      zmq::context_t& context = context_for(way);
+      zmq::context_t& context = context_for(route);
       socket = zmq::socket_t(context, type);
       set_common_options(socket, options_.message_max, options_.queue_max, frame_extra());
-      socket.set(opt::reconnect_ivl_max, kRetryMost);
-      socket.set(opt::connect_timeout, kConnectMost);
-      if (is_host_name(way.to.host)) socket.set(opt::ipv6, way.v6);
+      socket.set(opt::reconnect_ivl_max, kRetryMaxMs);
+      socket.set(opt::connect_timeout, kConnectMaxMs);
+      if (is_host_name(route.to.host)) socket.set(opt::ipv6, route.v6);
       if (options_.encryption)
         connect_encrypted(socket, options_.encryption->keys, options_.encryption->server_key);
       if (type == zmq::socket_type::sub) socket.set(opt::subscribe, "");
@@ -334,27 +335,27 @@ class Agent final : public AgentTransport {
         socket.set(opt::immediate, true);
         monitor->open(context, socket, std::to_string(++dealers_));
       }
-      socket.connect(way.to.text());
+      socket.connect(route.to.text());
       watched.open(std::move(socket), frame_extra());
     });
     if (failed == 0) return {};
     if (monitor != nullptr) monitor->close_at_once();
-    if (failed != EINVAL) return system_error(failed, way.to.text(), "cannot be connected to");
-    return Error{ErrorKind::Malformed, "address \"" + way.to.text() +
+    if (failed != EINVAL) return system_error(failed, route.to.text(), "cannot be connected to");
+    return Error{ErrorKind::Malformed, "address \"" + route.to.text() +
                                            "\" is not valid; write it like "
                                            "tcp://192.168.1.10:7300"};
   }
 
   Options options_;
   std::vector<Endpoint> fixed_, addresses_;  // those of the options; these and the found ones
-  std::vector<Way> ways_;                    // for addresses_, in the order of attempts
+  std::vector<Route> routes_;                // for addresses_, in the order of attempts
   std::uint16_t update_port_ = 0;
   std::optional<zmq::context_t> context_;
   std::map<std::pair<std::string, bool>, zmq::context_t> name_contexts_;  // by host and family
   std::vector<std::unique_ptr<Attempt>> attempts_;
   Attempt* current_ = nullptr;  // the attempt with the current or last connection
   WatchedSocket updates_;
-  Way updates_way_;                      // to the agents' port there
+  Route updates_route_;                  // to the agents' port there
   std::vector<WatchedSocket*> sockets_;  // for wait()
   std::uint64_t dealers_ = 0, connections_ = 0;
   bool connected_ = false;

@@ -1,4 +1,4 @@
-#include "agent/follow/blindness.hpp"
+#include "agent/follow/outage_watch.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -7,7 +7,7 @@
 #include "core/data/settings/spec.hpp"
 
 namespace signet {
-namespace blindness_detail {
+namespace outage_detail {
 
 constexpr std::size_t kPausesMin = 3, kPausesMax = 256, kUnusableRows = 20, kGroupsMax = 4096;
 constexpr int kIntervals = 5;
@@ -15,61 +15,60 @@ constexpr Duration kSilenceMin = std::chrono::seconds(10), kPauseMax = std::chro
 /// Answers that follow each other more closely are those of one write.
 constexpr Duration kOneWrite = std::chrono::milliseconds(200);
 
-}  // namespace blindness_detail
+}  // namespace outage_detail
 
-void Blindness::Pauses::add(Duration pause) {
-  recent_.push_back(std::min(pause, blindness_detail::kPauseMax));
-  if (recent_.size() > blindness_detail::kPausesMax) recent_.pop_front();
+void OutageWatch::Pauses::add(Duration pause) {
+  recent_.push_back(std::min(pause, outage_detail::kPauseMax));
+  if (recent_.size() > outage_detail::kPausesMax) recent_.pop_front();
 }
 
 // A regular log gets a few intervals, whatever outages it had. One of events, such as that of a
 // door, gets twice its longest pause.
-std::optional<Duration> Blindness::Pauses::limit() const {
-  if (recent_.size() < blindness_detail::kPausesMin) return std::nullopt;
+std::optional<Duration> OutageWatch::Pauses::limit() const {
+  if (recent_.size() < outage_detail::kPausesMin) return std::nullopt;
   std::vector<Duration> sorted(recent_.begin(), recent_.end());
   std::ranges::sort(sorted);
   const std::size_t count = sorted.size();
-  const Duration usual = blindness_detail::kIntervals * sorted[count / 2];
+  const Duration usual = outage_detail::kIntervals * sorted[count / 2];
   const bool is_regular = sorted[count - 1 - count / 10] <= 2 * sorted[count / 4];
   return is_regular ? usual : std::max(usual, 2 * sorted.back());
 }
 
-void Blindness::begin(Instant now, std::size_t rows_per_sample) {
+void OutageWatch::begin(Instant now, std::size_t rows_per_sample) {
   answered_ = std::min(answered_, now);
-  unusable_max_ = blindness_detail::kUnusableRows + rows_per_sample;
+  unusable_max_ = outage_detail::kUnusableRows + rows_per_sample;
 }
 
-void Blindness::add_sample(const std::string& group, std::int64_t ms) {
-  if (last_ms_.size() >= blindness_detail::kGroupsMax && !last_ms_.contains(group)) return;
+void OutageWatch::add_sample(const std::string& group, std::int64_t ms) {
+  if (last_ms_.size() >= outage_detail::kGroupsMax && !last_ms_.contains(group)) return;
   const std::int64_t before = std::exchange(last_ms_.try_emplace(group, ms).first->second, ms);
-  const auto most =
-      std::chrono::duration_cast<std::chrono::milliseconds>(blindness_detail::kPauseMax);
+  const auto most = std::chrono::duration_cast<std::chrono::milliseconds>(outage_detail::kPauseMax);
   if (ms > before) of_rows_.add(std::min(std::chrono::milliseconds(ms - before), most));
 }
 
-void Blindness::add_answer(Instant now) {
+void OutageWatch::add_answer(Instant now) {
   if (answered_ == kNever) return;
-  if (std::exchange(has_answered_, true) && now - answered_ > blindness_detail::kOneWrite)
+  if (std::exchange(has_answered_, true) && now - answered_ > outage_detail::kOneWrite)
     of_answers_.add(now - answered_);
   answered_ = now;
   unusable_ = 0;
   why_.clear();
 }
 
-void Blindness::add_unusable(std::string why) {
+void OutageWatch::add_unusable(std::string why) {
   ++unusable_;
   why_ = std::move(why);
 }
 
-void Blindness::add_failure(std::string why) {
+void OutageWatch::add_failure(std::string why) {
   unusable_ = unusable_max_;
   why_ = std::move(why);
 }
 
-std::string Blindness::reason(Instant now) const {
+std::string OutageWatch::reason(Instant now) const {
   if (answered_ == kNever) return "";
   if (unusable_ >= unusable_max_) return why_;
-  if (now - answered_ < blindness_detail::kSilenceMin) return "";
+  if (now - answered_ < outage_detail::kSilenceMin) return "";
   // A logger may collect its rows, and write them together.
   const std::optional<Duration> limit = std::max(of_rows_.limit(), of_answers_.limit());
   if (!limit || now - answered_ < *limit) return "";

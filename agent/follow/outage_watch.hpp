@@ -11,8 +11,8 @@
 
 namespace signet {
 
-/// Notices that a followed log gives no predictions any more. It reads no clock.
-class Blindness {
+/// Notices that a followed log no longer gives predictions. It reads no clock.
+class OutageWatch {
  public:
   /// `rows_per_sample` rows in succession may give no sample, even if all is well.
   void begin(Instant now, std::size_t rows_per_sample);
