@@ -1,3 +1,5 @@
+// The prediction service *follows* a log or a folder as it grows, and answers each new sample with
+// the model in use. An *outage* is a time in which it has no answers; the service reports why.
 #pragma once
 
 #include <optional>
@@ -17,7 +19,7 @@ struct FollowSetup {
 
 /// Predicts each new sample until a signal stops it, or its output or a pipe of data ends. It waits
 /// for a model and data that do not exist yet; a first model that cannot be used gives the exit
-/// code Configuration. docs/rules.md has the rules.
+/// code Configuration. docs/data.md has the rules.
 ExitCode follow(FollowSetup setup);
 
 }  // namespace signet

@@ -1,3 +1,5 @@
+// A *trainer* turns the parameters of a round into this board's *contribution*: signs, a loss and
+// statistics. `Learner` does so for built-in models, and `agent/external` for a user's program.
 #pragma once
 
 #include <array>

@@ -1,3 +1,5 @@
+// Each command of `signet` is a file of this folder, with its options and its action. The help,
+// the manual page and the shell completion all follow from those options.
 #pragma once
 
 #include <array>
@@ -7,7 +9,6 @@
 
 namespace signet {
 
-// Each function is in the file of its command, with the command's options and its action.
 void add_init_command(CommandLine& line);
 void add_simulate_command(CommandLine& line);
 void add_status_command(CommandLine& line);

@@ -1,3 +1,5 @@
+// `signet simulate` tries a job without boards. It deals the data to simulated ones, and runs the
+// daemons' own state machines in one process (`simulation/`). This module reads and reports.
 #pragma once
 
 #include "cli/simulate/simulate_command.hpp"

@@ -1,3 +1,5 @@
+// The coordinator computes no gradients. It needs the model only to read a run's starting values
+// (`given_model.hpp`), and to *evaluate* the parameters on test data, if it was given any.
 #pragma once
 
 #include <cstddef>

@@ -1,3 +1,5 @@
+// To *export* a model is to write it to disk, with what belongs to it: its best round and its ONNX
+// file. A new model never destroys that of another run, which is *kept* under a name with a date.
 #pragma once
 
 #include <optional>

@@ -1,3 +1,5 @@
+// A *transport* carries messages between the coordinator and its agents, and hides ZeroMQ from
+// them. A message is a list of *frames*. It arrives whole or not at all, and sending never blocks.
 #pragma once
 
 #include <cstddef>
