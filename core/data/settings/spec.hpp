@@ -21,7 +21,7 @@ enum class TimeFeature { Hour, Weekday };
 /// The kind of inputs that replace the rows of a window; see core/data/derived/derived_names.hpp.
 enum class Derive { None, Changes, Statistics, Running };
 
-/// How a file of known inputs is matched with the log; see docs/rules.md.
+/// How a file of known inputs is matched with the log; see docs/data.md.
 enum class KnownRule { CoveredRows, SummerTime, PrecedingMeans, FileZone };
 
 /// With Means, the rows of intervals are means over time. States also takes the readings of a long
