@@ -195,7 +195,8 @@ class Remedies(FleetCase):
             write(os.path.join(self.folder, name), text)
         self.command = ("serve", "--trainer", f"OPENBLAS_NUM_THREADS=1 {sys.executable} {self.folder}/own_parameter.py")
         self.open("a")
-        write(self.fleet.path("job.toml"), job_of("external", "").replace("agents = 3", "agents = 1"))
+        job = job_of("external", "").replace("agents = 3", "agents = 1")
+        write(self.fleet.path("job.toml"), "round.wait_s = 10\n" + job)
         write_start(self.fleet.path("start.safetensors"))
         for crash in "", "early", "late":
             write(self.fleet.path("a", "trainer.txt"), f"0 {crash}")

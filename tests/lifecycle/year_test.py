@@ -28,8 +28,8 @@ from lifecycle_test import become_ordinary_user, copy_programs, seed_range
 from processes import Daemon, require, wait_for
 from retrained_fleet import RetrainedFleet, content, labels, write
 from year_score import WORSE, Scorer
-from year_world import (KINDS, OPTIONS, WEEKS_KEPT, World, changed, in_wrong_unit, job_of, write_log, write_logs,
-                        write_start)
+from year_world import (KINDS, OPTIONS, WEEKS_KEPT, World, changed, in_wrong_unit, job_of, short_times, write_log,
+                        write_logs, write_start)
 
 PYTHON = Path(__file__).resolve().parents[2] / "python"
 EVENTS = ("stall", "new card", "new log", "wrong unit", "liars", "stop", "kills", "new board",
@@ -85,7 +85,7 @@ class Year:
             write_log(self.fleet.path("boards", board + ".csv"), [row for rows in weeks for row in rows])
         written = self.fleet.signet("init", "boards", "--name", "j", *OPTIONS.get(self.kind, ["--target", "y"]))
         require(written.returncode == 0, written.stderr)
-        self.job = job_of(self.kind, written.stdout, self.is_older)
+        self.job = short_times(self.kind) + job_of(self.kind, written.stdout, self.is_older)
         write(self.fleet.path("job.toml"), self.job)
         write_start(self.fleet.path("start.safetensors"))
 

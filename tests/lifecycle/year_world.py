@@ -23,8 +23,8 @@ SIZE = {"large": 40, "medium": 2, "small": 1, "late": 3}  # of a forecast's load
 OWN_CLASS = {"large": "bearing", "medium": "dry", "small": "clog"}
 CENTRES = {"normal": (0, 0, 0), "idle": (-4, -4, 0), "bearing": (6, 0, 0), "dry": (0, 6, 0), "clog": (0, 0, 6)}
 START = datetime.datetime(2025, 1, 6)
-TIMES = {"heartbeat_s": 0.25, "silence_s": 4, "rejoin_s": 4, "wait_s": 2, "deadline_min_s": 0.3, "deadline_max_s": 4}
-QUICK = "".join(f"round.{key} = {seconds}\n" for key, seconds in TIMES.items()) + "stop.rounds = 400\n"
+TIMES = {"heartbeat_s": 0.25, "silence_s": 4, "rejoin_s": 4, "deadline_min_s": 0.3, "deadline_max_s": 4}
+QUICK = "stop.rounds = 400\n"
 # The noise has no seed, so it is kept small.
 PRIVACY = "privacy = { epsilon = 32, ranges = { u = [7, 13], v = [7, 13], w = [7, 13], y = [-2, 6] } }\n"
 EXTERNAL = """name = "j"
@@ -42,16 +42,22 @@ start = "start.safetensors"
 
 
 def job_of(kind, written, is_older=False):
-    """The job that `init` has `written`, with fewer rounds and shorter waits. `is_older`: as version 0.4 wrote it."""
+    """The job that `init` has `written`, with fewer rounds. `is_older`: as version 0.4 wrote it."""
     dropped = {"private": "|stop.early|evaluate|time", "no holdout": "|stop.early|evaluate"}.get(kind, "")
     job = QUICK + re.sub(rf"(?m)^(stop.rounds{dropped})[. ].*\n", "", written)
     if kind == "external":
-        job = QUICK.replace("400", "60").replace("wait_s = 2", "wait_s = 10") + EXTERNAL  # for Python to start
+        job = "stop.rounds = 60\n" + EXTERNAL
     if is_older:
         job = job.replace('retrain_share = "all"', "retrain_share = 0.5")
         job = re.sub(r"round.withhold_days.*\n", "", job)
         job = job.replace("[model]", '[model]\nretrain = "continue"')
     return (PRIVACY if kind == "private" else "") + job
+
+
+def short_times(kind):
+    """The keys with which a board that stalls for a second misses rounds. Only the year is about that."""
+    times = {**TIMES, "wait_s": 10 if kind == "external" else 2}  # for Python to start
+    return "".join(f"round.{key} = {seconds}\n" for key, seconds in times.items())
 
 
 def changed(job):
