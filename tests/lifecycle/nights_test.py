@@ -165,8 +165,8 @@ class History:
         command = self.fleet.begin("start", "job.toml", "--wait", "--seed", str(self.night))
         try:
             if stalls or "kill" in events:
-                while command.poll() is None and self.count_beginnings() == beginnings:
-                    time.sleep(0.02)
+                wait_for("the run", lambda: command.poll() is not None or self.count_beginnings() != beginnings,
+                         growth=1)
                 if command.poll() is None:
                     self.end_one_pause() if stalls else self.kill_in_run()
             result = "".join(command.communicate(timeout=2 * LONG_S))

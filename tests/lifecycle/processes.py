@@ -18,9 +18,9 @@ def require(condition: object, complaint: str) -> None:
         raise AssertionError(complaint)
 
 
-def wait_for(what: str, condition: Callable[[], T | None], pause_s: float = 0.01) -> T:
+def wait_for(what: str, condition: Callable[[], T | None], pause_s: float = 0.01, growth: float = 1.3) -> T:
     """The pauses grow, because most conditions start a process."""
-    return waiting.wait_for(condition, what, pause_s=pause_s, growth=1.3)
+    return waiting.wait_for(condition, what, pause_s=pause_s, growth=growth)
 
 
 def environment(folder: str, **more: str) -> dict[str, str]:

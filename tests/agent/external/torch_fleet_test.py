@@ -5,7 +5,6 @@ import os
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 
 try:
@@ -20,6 +19,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(HERE), "../../support"))
 
 import signet  # noqa: E402
 from ports import free_ports  # noqa: E402
+from waiting import wait_for  # noqa: E402
 
 nn, loss = torch.nn, torch.nn.functional.cross_entropy
 torch.set_num_threads(1)
@@ -54,8 +54,7 @@ def train():
     def held_loss(outputs, targets):
         if outputs.requires_grad and next(calls) == 200 and os.path.exists("hold"):
             os.makedirs("held", exist_ok=True)
-            while os.path.exists("hold"):
-                time.sleep(0.02)
+            wait_for(lambda: not os.path.exists("hold"), "the end of the hold", 300)
         return loss(outputs, targets)
 
     data = tuple(column.chunk(2)[board] for column in (WORDS, X, Y))
@@ -92,9 +91,9 @@ class Fleet(unittest.TestCase):
         coordinator = self.start(*run)
         agents = [self.start("signet-agent", "run", "--name", "board" + n, "--coordinator", address, "--trainer",
                              trainer, SIGNET_BOARD=n, STATE_DIRECTORY=os.path.abspath(n)) for n in "01"]
-        while not os.path.exists("held"):
-            self.assertEqual([process.poll() for process in (coordinator, *agents)], [None] * 3)
-            time.sleep(0.02)
+        processes = coordinator, *agents
+        wait_for(lambda: os.path.exists("held") or any(one.poll() is not None for one in processes), "round 50", 300)
+        self.assertEqual([one.poll() for one in processes], [None] * 3)
         coordinator.terminate()
         self.assertEqual(coordinator.wait(30), 0)
         self.loss_of_file("mine.safetensors")
