@@ -248,11 +248,13 @@ void require_soon(const Scene& scene, Done&& done, Duration within = kLong) {
   REQUIRE(came);
 }
 
-/// Waits until the coordinator has closed more than `rounds` rounds after `since`.
+/// Waits until the coordinator has closed more than `rounds` rounds after `since`. Only a run that
+/// stands still fails, because the time of many rounds depends on the machine.
 inline std::uint64_t await_rounds(const Scene& scene, Process& coordinator, std::uint64_t since,
                                   std::uint64_t rounds) {
-  require_soon(scene,
-               [&] { return round_shown(coordinator) > since + rounds || !coordinator.running(); });
+  for (std::uint64_t seen = round_shown(coordinator);
+       seen <= since + rounds && coordinator.running(); seen = round_shown(coordinator))
+    require_soon(scene, [&] { return round_shown(coordinator) != seen || !coordinator.running(); });
   INFO(scene.story());
   REQUIRE(coordinator.running());
   return round_shown(coordinator);
