@@ -1,8 +1,8 @@
-# Deliberate errors, each a change of one source. ./dev sim --mutants builds the simulation or the tests of the voting
-# rules with each of them, and fails unless these find every one. Nothing of them is in the programs.
+# Deliberate errors, each a change of one source. ./dev sim --mutants builds the simulation or some tests with each of
+# them, and fails unless these find every one. Nothing of them is in the programs.
 
 # signet_mutant(NAME "what it breaks" SOURCE OLD NEW [TAG]): OLD stands once in SOURCE. With a TAG, the tests of
-# tests/core/rules or weeks_test.cpp that have this tag must find it, instead of the simulation of one run.
+# tests/core/rules, tests/agent/session or weeks_test.cpp with this tag must find it, not the simulation of one run.
 function(signet_mutant name what source old new)
   set(tag "${ARGN}")
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/mutants/${name})
@@ -19,6 +19,10 @@ function(signet_mutant name what source old new)
     target_link_libraries(sim_mutant_${name} PRIVATE
       $<TARGET_OBJECTS:test_weeks> signet_test_main signet::agent_offers signet::lifecycle signet::simulation)
     add_dependencies(sim_mutant_${name} test_weeks)
+  elseif(tag STREQUAL "session")
+    target_link_libraries(sim_mutant_${name} PRIVATE
+      $<TARGET_OBJECTS:test_agent_session> signet_test_main signet::agent_session)
+    add_dependencies(sim_mutant_${name} test_agent_session)
   elseif(tag)
     target_link_libraries(sim_mutant_${name} PRIVATE $<TARGET_OBJECTS:test_rules> signet_test_main signet::rule_check)
     add_dependencies(sim_mutant_${name} test_rules)
@@ -185,7 +189,8 @@ signet_mutant(leaves-early "an agent leaves before it has the last round"
 [[if (training_ && replica_->next_round() == open_round_ && !replica_bad_)]] [[if (training_)]])
 signet_mutant(leaves-at-old-snapshot "an agent leaves at a snapshot that comes again"
   agent/session/agent_session.cpp
-[[end_.run_is_over() ? end_.final_round() : replica_->next_round()]] [[replica_->next_round()]])
+[[end_.run_is_over() ? end_.final_round() : replica_->next_round()]] [[replica_->next_round()]]
+  session)  # too few simulated fleets meet this order of events
 
 # --- votes with a carry: counting and restarts -------------------------------------------------
 

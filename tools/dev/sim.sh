@@ -34,7 +34,7 @@ run_mutants() { # [--seeds N] [--only PREFIX]
     shift 2
   done
   require_number --seeds "$seeds" 1 100000000
-  build_preset dev signet-sim test_rules test_weeks
+  build_preset dev signet-sim test_rules test_agent_session test_weeks
   mapfile -t mutants < <(awk -v prefix="$only" 'substr($0, 1, length(prefix)) == prefix' "$folder/mutants.list")
   ((${#mutants[@]} > 0)) || fail_usage "no deliberate error of tests/sim/mutants.cmake begins with '$only'"
   for mutant in "${mutants[@]}"; do targets+=("sim_mutant_${mutant%%$'\t'*}"); done
@@ -42,6 +42,7 @@ run_mutants() { # [--seeds N] [--only PREFIX]
   # Else whatever keeps them from running would count as found.
   quietly "a simulation without a deliberate error" "$folder/sound.log" "$folder/signet-sim" --seeds 100
   quietly "the tests without a deliberate error" "$folder/sound.log" "$root/build/dev/tests/core/rules/test_rules"
+  quietly "an agent without a deliberate error" "$folder/sound.log" "$root/build/dev/tests/agent/test_agent_session"
   quietly "many runs without a deliberate error" "$folder/sound.log" "$folder/test_weeks"
   for mutant in "${mutants[@]}"; do
     IFS=$'\t' read -r name what tag <<<"$mutant"
