@@ -19,7 +19,7 @@ OutageWatch after_rows(const std::vector<int>& pauses) {
   return watch;
 }
 
-TEST_CASE("a service is blind after five intervals without a row", "[agent][follow]") {
+TEST_CASE("five intervals without a row are an outage", "[agent][follow]") {
   std::vector<int> pauses(50, 2);
   pauses[20] = 600;
   OutageWatch watch = after_rows(pauses);
