@@ -229,17 +229,6 @@ inline void require_exit(const Scene& scene, Process& process, int code, Duratio
   REQUIRE(*ended == code);
 }
 
-/// Coordinator and agents, which are to end with code 0; the figures of the run.
-inline nlohmann::json require_finish(Scene& scene, Process& coordinator,
-                                     std::vector<Process>& agents) {
-  require_exit(scene, coordinator, 0);
-  for (auto& agent : agents) require_exit(scene, agent, 0);
-  const auto figures = scene.figures();
-  INFO(scene.story());
-  REQUIRE(figures.is_object());
-  return figures;
-}
-
 /// Waits, but not for ever, and tells all that was said when it was in vain.
 template <typename Done>
 void require_soon(const Scene& scene, Done&& done, Duration within = kLong) {
@@ -248,16 +237,33 @@ void require_soon(const Scene& scene, Done&& done, Duration within = kLong) {
   REQUIRE(came);
 }
 
-/// Waits until the coordinator has closed more than `rounds` rounds after `since`. Only a run that
-/// stands still fails, because the time of many rounds depends on the machine.
+/// Waits until the coordinator shows another round or has ended. Tests wait in such steps, because
+/// the time of many rounds depends on the machine: only a run that stands still fails.
+inline void await_progress(const Scene& scene, Process& coordinator) {
+  const std::uint64_t seen = round_shown(coordinator);
+  require_soon(scene, [&] { return round_shown(coordinator) != seen || !coordinator.running(); });
+}
+
+/// Waits until the coordinator has closed more than `rounds` rounds after `since`.
 inline std::uint64_t await_rounds(const Scene& scene, Process& coordinator, std::uint64_t since,
                                   std::uint64_t rounds) {
-  for (std::uint64_t seen = round_shown(coordinator);
-       seen <= since + rounds && coordinator.running(); seen = round_shown(coordinator))
-    require_soon(scene, [&] { return round_shown(coordinator) != seen || !coordinator.running(); });
+  while (round_shown(coordinator) <= since + rounds && coordinator.running())
+    await_progress(scene, coordinator);
   INFO(scene.story());
   REQUIRE(coordinator.running());
   return round_shown(coordinator);
+}
+
+/// Coordinator and agents, which are to end with code 0; the figures of the run.
+inline nlohmann::json require_finish(Scene& scene, Process& coordinator,
+                                     std::vector<Process>& agents) {
+  while (coordinator.running()) await_progress(scene, coordinator);
+  require_exit(scene, coordinator, 0);
+  for (auto& agent : agents) require_exit(scene, agent, 0);
+  const auto figures = scene.figures();
+  INFO(scene.story());
+  REQUIRE(figures.is_object());
+  return figures;
 }
 
 /// A job that is not over before a test wants it to be: see finish_soon(). Its rate follows the
