@@ -2,8 +2,6 @@
 #include <set>
 #include <thread>
 
-#include <sys/resource.h>
-
 #include "core/config/text.hpp"
 #include "core/identity/join_key.hpp"
 #include "core/identity/token.hpp"
@@ -56,8 +54,7 @@ std::string ask_to_join(const JoinToken& token) {
   return answer ? answer->text : answer.error().message;
 }
 
-/// Each board is a thread with a connection of its own. Real boards have their own processors, so
-/// these must not take the coordinator's.
+/// Each board is a thread with a connection of its own.
 std::vector<std::string> enrol_at_once(const std::string& text, std::size_t boards) {
   const auto token = parse_token(text);
   REQUIRE(token);
@@ -65,10 +62,7 @@ std::vector<std::string> enrol_at_once(const std::string& text, std::size_t boar
   std::vector<std::thread> threads;
   threads.reserve(boards);
   for (std::string& answer : answers)
-    threads.emplace_back([&answer, &token] {
-      ::setpriority(PRIO_PROCESS, 0, 19);  // on Linux, of this thread
-      answer = ask_to_join(*token);
-    });
+    threads.emplace_back([&answer, &token] { answer = ask_to_join(*token); });
   for (std::thread& thread : threads) thread.join();
   return answers;
 }
