@@ -252,6 +252,8 @@ class Year:
         compares = is_due and is_healthy and self.kind != "external" and event not in ("stop", "liars", "repaired unit")
         # Private noise has no seed, and the short form must give the same result each time.
         compares = compares and (self.kind != "private" or self.weeks >= 30)
+        # The new model has no wrong unit. That excuses the run only if its result has warned of the unit.
+        compares = compares and not (event == "wrong unit" and self.fleet.ask("status")["quality"]["far_boards"])
         new = self.scorer.new_models(self.history, 0) if compares else {}
         has_missed_rounds = event in ("stall", "kills") and self.compares and any(
             re.search(r"missed \d+ of", remark) for remark in self.fleet.ask("status")["slow_boards"])
