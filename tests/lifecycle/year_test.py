@@ -63,7 +63,7 @@ class Year:
         # board is judged again after the next quiet week with a good run, once its log has three weeks.
         self.excused = set()
         # Boards whose model has an old unit, or comes from a run that reported a board's missed rounds. They are
-        # judged again with their next model, and at the latest after a quiet week.
+        # judged again with their next model, and at the latest after a quiet week in which their log is long enough.
         self.unjudged = set()
         self.counts = collections.Counter()
         self.complaints = []
@@ -234,11 +234,11 @@ class Year:
 
     def check_models(self, event, offered):
         self.fleet.await_boards()
+        decisions = self.fleet.decisions()
         if offered and not event:
-            self.unjudged.clear()
+            self.unjudged &= {board for board, one in decisions.items() if "too few held-out ones" in one["reason"]}
             self.excused = {board for board in self.excused
                             if len(self.history[board]) < min(3, self.world.weeks_kept(board))}
-        decisions = self.fleet.decisions()
         health, problems = self.fleet.health(), self.problems()
         if not event and not health["healthy"]:
             self.complain(event, "a quiet week is not healthy: " + health["text"])
