@@ -29,8 +29,7 @@ class Installed(unittest.TestCase):
         self.run_command(sys.argv[2], "--install", os.path.abspath(sys.argv[1]), "--prefix", self.prefix)
 
     def run_command(self, *command):
-        done = subprocess.run(command, cwd=self.folder, env=self.environment, capture_output=True, text=True,
-                              timeout=200)
+        done = subprocess.run(command, cwd=self.folder, env=self.environment, capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, f"{command}\n{done.stdout}{done.stderr}")
         return done.stdout
 

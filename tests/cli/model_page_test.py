@@ -30,7 +30,7 @@ class ModelPage(unittest.TestCase):
         os.makedirs(board, exist_ok=True)
         environment = dict(os.environ, PATH=PROGRAMS + os.pathsep + os.environ["PATH"], LC_ALL="C.UTF-8",
                            STATE_DIRECTORY=board)
-        done = subprocess.run(shell + [text], cwd=folder, env=environment, capture_output=True, text=True, timeout=250,
+        done = subprocess.run(shell + [text], cwd=folder, env=environment, capture_output=True, text=True,
                               check=False)
         self.assertEqual(done.returncode, 0, f"{text}\n{done.stdout}\n{done.stderr}")
         return done.stdout

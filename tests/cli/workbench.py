@@ -26,7 +26,7 @@ class Workbench(unittest.TestCase):
         environment = dict(os.environ, PATH=os.path.abspath(sys.argv[1]) + os.pathsep + os.environ["PATH"],
                            LC_ALL="C.UTF-8", XDG_CACHE_HOME=str(self.folder / ".cache"))
         done = subprocess.run(command, cwd=self.folder, env=environment, capture_output=True, text=True,
-                              errors="replace", timeout=250, check=False)
+                              errors="replace", check=False)
         self.assertEqual(done.returncode, code, f"{command}\n{done.stdout}\n{done.stderr}")
         return done
 

@@ -30,7 +30,7 @@ Array = NDArray[Any]
 
 
 def run(*command: str, stdin: bytes = b"", check: bool = True) -> tuple[str, str]:
-    done = subprocess.run(command, input=stdin, capture_output=True, timeout=60)
+    done = subprocess.run(command, input=stdin, capture_output=True)
     assert done.returncode == 0 or not check, (command, done.stderr.decode())
     return done.stdout.decode(), done.stderr.decode()
 

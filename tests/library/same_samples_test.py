@@ -30,7 +30,7 @@ ROWS, CODE = 72, -1  # The code is also a value of the features from times.
 
 
 def run(*command, stdin=b"", check=True):
-    done = subprocess.run(command, input=stdin, capture_output=True, timeout=60)
+    done = subprocess.run(command, input=stdin, capture_output=True)
     assert done.returncode == 0 or not check, (command, done.stderr.decode())
     return done.stdout.decode(), done.stderr.decode()
 

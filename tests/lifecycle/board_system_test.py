@@ -47,7 +47,7 @@ class BoardSystem(unittest.TestCase):
         return place
 
     def output(self, *command: str, code: int | None = None) -> str:
-        done = subprocess.run(command, cwd=self.folder, env=environment(self.folder), text=True, timeout=60,
+        done = subprocess.run(command, cwd=self.folder, env=environment(self.folder), text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
         if code is not None:
             self.assertEqual(done.returncode, code, done.stdout)

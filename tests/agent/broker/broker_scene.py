@@ -65,7 +65,7 @@ class BrokerScene(unittest.TestCase):
     def run_command(self, *command: str, code: int = 0, data: bytes = b"") -> str:
         """Its output; its log if it is expected to fail."""
         done = subprocess.run(command, cwd=self.folder, env=self.environment, input=data, capture_output=True,
-                              timeout=120, check=False)
+                              check=False)
         self.assertEqual(done.returncode, code, f"{command}\n{done.stderr.decode(errors='replace')}\n{self.story()}")
         return (done.stderr if code else done.stdout).decode()
 

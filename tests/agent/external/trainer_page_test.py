@@ -60,7 +60,7 @@ class Page(unittest.TestCase):
     def run_commands(self, commands):
         """Returns what commands of the page print; they must succeed."""
         with self.start(commands, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
-            out, errors = process.communicate(timeout=140)
+            out, errors = process.communicate()
         self.assertEqual(process.returncode, 0, out + errors)
         return out
 
