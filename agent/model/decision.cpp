@@ -15,7 +15,7 @@ Decision decide(const Evidence& evidence) {
   if (held.samples < kComparedSamplesMin) {
     const bool has_shrunk =
         evidence.samples && 2 * *evidence.samples < evidence.old_samples.value_or(0);
-    return has_shrunk ? Decision::DeclineFewSamples : Decision::Take;
+    return has_shrunk && !evidence.old_is_useless ? Decision::DeclineFewSamples : Decision::Take;
   }
   // The newer of two similar models usually suits later rows better.
   const bool does_harm =

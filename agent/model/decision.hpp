@@ -28,6 +28,8 @@ struct Evidence {
   Comparison held_out = {};
   /// The board's samples now, and when it took the old model.
   std::optional<std::uint64_t> samples = {}, old_samples = {};
+  /// The old model fails on the present samples. This is only measured if it can decide.
+  bool old_is_useless = false;
 };
 
 enum class Decision { Take, Wait, DeclineNoise, DeclineWorse, DeclineFewSamples };

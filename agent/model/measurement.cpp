@@ -69,6 +69,38 @@ void compare_models(const ModelPair& pair, const StoredModel& old, Measurement& 
   found.old_score = old_errors->score;
 }
 
+bool loses_on(const ModelCard& card, const Dataset& data, std::span<const std::size_t> samples,
+              const SampleErrors& errors) {
+  // A forecast falls back on the trivial answer by itself, so only its live error tells.
+  if (card.data.series.derive == Derive::Changes) return false;
+  if (!errors.score.accuracy) {
+    const std::vector<std::uint32_t> held(samples.begin(), samples.end());
+    const auto trivial = trivial_regression(data, held);
+    return trivial && is_clearly_worse(errors.score, trivial->score, samples.size());
+  }
+  std::map<std::int32_t, double> counts;
+  double most = 0;
+  for (const std::size_t sample : samples) most = std::max(most, ++counts[data.labels()[sample]]);
+  ModelScore trivial{most / static_cast<double>(samples.size())};
+  trivial.balanced_accuracy = 1 / static_cast<double>(counts.size());
+  // A log with one class cannot show what a model is good for.
+  return counts.size() > 1 &&
+         is_clearly_worse(errors.score, trivial, errors.mistakes_among.value_or(0));
+}
+
+bool is_useless(const ModelPair& pair, const StoredModel& old) {
+  const ModelCard& card = old.model.card;
+  const auto data = data_for(card, pair);
+  if (data == nullptr || data->size() < kComparedSamplesMin) return false;
+  const auto samples = samples_to_compare(*data, 0);
+  const auto errors = sample_errors(card, old.model.parameters, *data, samples,
+                                    {card, pair.candidate.job.training.balance_classes});
+  // On a short, quiet log, the trivial answer beats good models too. Their errors then stay below
+  // the deviation of their training data, which is the unit here.
+  return errors && (errors->score.accuracy || errors->mean() > 1) &&
+         loses_on(card, *data, samples, *errors);
+}
+
 void add_old_model(const ModelPair& pair, const StoredModel& old, Measurement& found) {
   const Candidate& candidate = pair.candidate;
   const ModelCard &card = pair.own.model.card, &old_card = old.model.card;
@@ -90,23 +122,8 @@ void add_old_model(const ModelPair& pair, const StoredModel& old, Measurement& f
        : yields   ? "which was unchecked"
                   : "because too few samples are held out from both");
   if (evidence.has_rival) compare_models(pair, old, found);
-}
-
-bool loses_on(const Dataset& data, std::span<const std::size_t> samples,
-              const SampleErrors& errors) {
-  if (!errors.score.accuracy) {
-    const std::vector<std::uint32_t> held(samples.begin(), samples.end());
-    const auto trivial = trivial_regression(data, held);
-    return trivial && is_clearly_worse(errors.score, trivial->score, samples.size());
-  }
-  std::map<std::int32_t, double> counts;
-  double most = 0;
-  for (const std::size_t sample : samples) most = std::max(most, ++counts[data.labels()[sample]]);
-  ModelScore trivial{most / static_cast<double>(samples.size())};
-  trivial.balanced_accuracy = 1 / static_cast<double>(counts.size());
-  // A log with one class cannot show what a model is good for.
-  return counts.size() > 1 &&
-         is_clearly_worse(errors.score, trivial, errors.mistakes_among.value_or(0));
+  if (decide(evidence) == Decision::DeclineFewSamples)
+    evidence.old_is_useless = is_useless(pair, old);
 }
 
 }  // namespace
@@ -128,9 +145,7 @@ std::optional<PresentScore> present_score(const Job& job, const StoredModel& in_
   const auto errors = sample_errors(card, reference ? *reference : in_use.model.parameters, **data,
                                     samples, {card, job.training.balance_classes});
   if (!errors) return std::nullopt;  // The data have other columns.
-  // A forecast falls back on the trivial answer by itself, so only its live error tells.
-  return PresentScore{errors->score, card.data.series.derive != Derive::Changes &&
-                                         loses_on(**data, samples, *errors)};
+  return PresentScore{errors->score, loses_on(card, **data, samples, *errors)};
 }
 
 Measurement measure_models(const ModelPair& pair) {

@@ -364,6 +364,20 @@ class Retraining(FleetCase):
         self.fleet.ask("deploy", "2", "b")
         self.assertEqual(self.fleet.decisions()["b"]["offered"], "2")
 
+    def test_a_short_log_does_not_keep_a_model_of_another_unit(self):
+        def train(count, unit, spread=1.0, offset=2.0):
+            values = [row * 7 % 100 / 100 * spread for row in range(count)]
+            write(self.fleet.log("a"), "u,y\n" + "".join(f"{u:.4f},{unit * (offset + u):.4f}\n" for u in values))
+            self.train({"evaluate.holdout": "", "data.label": "", "data.targets": '["y"]',
+                        "model.loss": '"mean_absolute_error"'})
+            return self.states()["a"]
+
+        self.open("a")
+        self.assertEqual(train(1500, 1000), ("current", "1"))
+        self.assertEqual(train(300, 1000), ("declined", "1"))
+        self.assertEqual(train(300, 1000, spread=0.02, offset=2.1), ("declined", "1"), "a quiet log")
+        self.assertEqual(train(300, 1), ("current", "4"))
+
     def test_a_blended_forecast_is_offered_although_the_trivial_answer_beats_it(self):
         """No model beats the last value of a random walk."""
         dice, level, lines = random.Random(1), 0.0, ["time,kw"]

@@ -118,6 +118,9 @@ TEST_CASE("without a comparison, a model needs half of the old one's samples",
   CHECK(decide(evidence) == Decision::Take);
   evidence.samples = 499;
   CHECK(decide(evidence) == Decision::DeclineFewSamples);
+  Evidence useless = evidence;
+  useless.old_is_useless = true;
+  CHECK(decide(useless) == Decision::Take);
   (GENERATE(false, true) ? evidence.samples : evidence.old_samples).reset();
   CHECK(decide(evidence) == Decision::Take);
 }
