@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <iterator>
 
 #include "coordinator/control/answer.hpp"
@@ -39,6 +40,12 @@ std::string cleaned(const std::string& text) {
   return printable(text);
 }
 
+/// With a scale for each board, the size of a board's values does no harm.
+bool is_far(const Member& m, const RoundMachine& machine) {
+  return machine.job().normalise != Normalise::Board && machine.held_out() &&
+         std::ranges::count(machine.held_out()->far_boards, m.name) > 0;
+}
+
 Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStatus& status,
                    const AgentAnswer& answer, Instant now) {
   Conduct conduct;
@@ -68,6 +75,7 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   if (m.abstaining) conduct.abstention = answer.last_abstention;
   conduct.failure = cleaned(m.last_failure);
   conduct.outlying = m.outlying;
+  conduct.is_far = is_far(m, machine);
   conduct.shares_key = m.returns.is_shared(now);
   conduct.shares_name = Admission::shares_name(m, now);
   if (m.live) conduct.fetched = m.fetched;
@@ -108,7 +116,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (for_saving) conduct.quiet_from = m.quiet_from.value;
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = conduct.state;
-  answer.odd = !m.outlying.empty();
+  answer.odd = !m.outlying.empty() || conduct.is_far;
   if (machine.rounds_over()) answer.attendance = attendance_of(machine, m.name);
   answer.dropped_out = m.known && !answer.attendance.took_part();
   if (m.votes == 0 && machine.awaited_boards().is_foreign(m.name) &&

@@ -79,7 +79,8 @@ std::string connection(const Conduct& c) {
 }
 
 std::string scale(const Conduct& c) {
-  return c.outlying.empty() ? "" : "at the start of the run: " + c.outlying;
+  if (!c.outlying.empty()) return "at the start of the run: " + c.outlying;
+  return c.is_far ? "its values vary far more than those of the other boards" : "";
 }
 
 std::string abstention(const Conduct& c) {

@@ -67,6 +67,7 @@ struct Conduct {
   std::string abstention;    ///< reason of its last answer, if that was an abstention; otherwise ""
   std::string failure;       ///< error with which it left
   std::string outlying;      ///< see Member::outlying
+  bool is_far = false;       ///< see HoldoutResult::far_boards
   bool shares_key = false;   ///< another board uses the same key
   bool shares_name = false;  ///< another board wants to join under the same name
   std::uint64_t fetched = 0;      ///< successive updates that it had to request

@@ -128,8 +128,8 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::OddData:
       return {"odd data: " + names + " (new models are held back)",
               "Check the sensors and units of " + names +
-                  ". If they are right, deploy the run to offer its model anyway. This names the "
-                  "column",
+                  ". If they are right, deploy the run to offer its model anyway. This shows what "
+                  "differs",
               "signet agents"};
     case Problem::SlowRows:
       return {"slower rows are left out: " + names,

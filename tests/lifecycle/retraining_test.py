@@ -378,6 +378,32 @@ class Retraining(FleetCase):
         self.assertEqual(train(300, 1000, spread=0.02, offset=2.1), ("declined", "1"), "a quiet log")
         self.assertEqual(train(300, 1), ("current", "4"))
 
+    def test_a_wrong_unit_does_not_hide_behind_a_larger_board(self):
+        """No board is 50 times as large as the next one."""
+        def loads(size):
+            dice = random.Random(size)
+            return "time,kw\n" + "".join(f"2025-01-{1 + hour // 24:02} {hour % 24:02}:00,"
+                                         f"{size * (hour % 24 + dice.gauss(0, 1)):.3f}\n" for hour in range(28 * 24))
+
+        def train(job):
+            write(self.fleet.path("job.toml"), job)
+            self.fleet.await_boards()
+            done = self.fleet.signet("start", "job.toml", "--wait", "--agents", "4", "--rounds", "100")
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            return done.stdout
+
+        self.open()
+        for board, size in zip("abcd", (1, 2, 3, 40)):
+            self.add(board, text=loads(size))
+        job = self.fleet.signet("init", self.fleet.log("a"), "--name", "j", "--forecast", "kw", "--ahead", "1h").stdout
+        self.assertNotIn("odd data", train(job))
+        write(self.fleet.log("a"), loads(1000))
+        self.assertIn("odd data: 'a' (new models are held back)", train(job))
+        self.assertEqual(self.states()["a"], ("current", "1"))
+        self.assertRegex(self.fleet.signet("agents").stdout, r"\na .*its values vary far more")
+        self.assertNotIn("odd data", train(job.replace("[data]\n", '[data]\nnormalise = "board"\n')))
+        self.assertEqual(self.fleet.decisions()["a"]["offered"], "3")
+
     def test_a_blended_forecast_is_offered_although_the_trivial_answer_beats_it(self):
         """No model beats the last value of a random walk."""
         dice, level, lines = random.Random(1), 0.0, ["time,kw"]
