@@ -63,7 +63,7 @@ class Year:
         # board is judged again after the next quiet week with a good run, once its log has three weeks.
         self.excused = set()
         # Boards whose model has an old unit, or comes from a run that reported a board's missed rounds. They are
-        # judged again with their next model, and at the latest after a quiet week in which their log is long enough.
+        # judged again with their next model, and at the latest after a quiet week.
         self.unjudged = set()
         self.counts = collections.Counter()
         self.complaints = []
@@ -234,11 +234,11 @@ class Year:
 
     def check_models(self, event, offered):
         self.fleet.await_boards()
-        decisions = self.fleet.decisions()
         if offered and not event:
-            self.unjudged &= {board for board, one in decisions.items() if "too few held-out ones" in one["reason"]}
+            self.unjudged.clear()
             self.excused = {board for board in self.excused
                             if len(self.history[board]) < min(3, self.world.weeks_kept(board))}
+        decisions = self.fleet.decisions()
         health, problems = self.fleet.health(), self.problems()
         if not event and not health["healthy"]:
             self.complain(event, "a quiet week is not healthy: " + health["text"])
@@ -252,8 +252,6 @@ class Year:
         compares = is_due and is_healthy and self.kind != "external" and event not in ("stop", "liars", "repaired unit")
         # Private noise has no seed, and the short form must give the same result each time.
         compares = compares and (self.kind != "private" or self.weeks >= 30)
-        # The new model has no wrong unit. That excuses the run only if its result has warned of the unit.
-        compares = compares and not (event == "wrong unit" and self.fleet.ask("status")["quality"]["far_boards"])
         new = self.scorer.new_models(self.history, 0) if compares else {}
         has_missed_rounds = event in ("stall", "kills") and self.compares and any(
             re.search(r"missed \d+ of", remark) for remark in self.fleet.ask("status")["slow_boards"])
