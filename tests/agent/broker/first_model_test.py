@@ -11,6 +11,7 @@ import sys
 from datetime import datetime, timedelta, timezone
 
 from broker_scene import ROOT, BrokerScene, Program, free_ports, main
+from waiting import wait_for
 
 BOARDS = "office", "school", "workshop"
 
@@ -49,7 +50,14 @@ class FirstModel(BrokerScene):
             self.shell(commands("join").replace("TOKEN", token).replace("log.csv", data), board)
             self.terminal(commands("agent"), board)
         self.wait_for(lambda: self.shell("signet agents").count(" idle") == 3)
-        self.assertEqual(len(re.findall(r"^kw-forecast +\w+ +1 .* current", self.shell(commands("start")), re.M)), 3)
+        self.assertIn("run 1 is done", self.shell(commands("start")))
+        self.await_models(1)
+
+    def await_models(self, run: int) -> None:
+        """`signet start --wait` gives the boards only a minute to adapt the model."""
+        current = re.compile(rf"^kw-forecast +\w+ +{run} .* current", re.M)
+        wait_for(lambda: len(current.findall(self.shell("signet models"))) == len(BOARDS),
+                 f"the models of run {run}", limit_s=600, growth=2, story=self.story)
 
     def predict_after(self, append: str) -> Program:
         service = self.terminal(commands("predict"), "office")
@@ -71,7 +79,8 @@ class FirstModel(BrokerScene):
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 500/' job.toml")
         nightly = self.shell(commands("cron")).removeprefix("0 3 * * * ")
         self.run_command("env", "-i", "-C", "/", "PATH=/usr/bin:/bin", "sh", "-c", nightly)  # as bare as under cron
-        self.assertIn("in use on 'office'", (self.folder / "nights.log").read_text())
+        self.assertIn("run 2 is done", (self.folder / "nights.log").read_text())
+        self.await_models(2)
         self.wait_for_words(service, "run 2 (500 rounds)")
 
     def test_boards_with_different_topics_train_one_forecast(self) -> None:
