@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <mutex>
+#include <thread>
 
 #include <sys/stat.h>
 
@@ -13,19 +15,35 @@ namespace system_service_test {
 
 using namespace test;
 
-/// Everything that was heard so far.
+/// Everything that was heard so far. It reads all the time, because a daemon blocks once ten of its
+/// messages are unread.
 class Listener {
  public:
   bool heard(const std::string& beginning) {
-    for (auto& state : manager_.heard()) all_.push_back(std::move(state));
+    const std::lock_guard lock(mutex_);
+    read();
     return std::any_of(all_.begin(), all_.end(),
                        [&](const std::string& state) { return state.starts_with(beginning); });
   }
-  void forget() { all_.clear(); }
+  void forget() {
+    const std::lock_guard lock(mutex_);
+    all_.clear();
+  }
 
  private:
+  void read() {
+    for (auto& state : manager_.heard()) all_.push_back(std::move(state));
+  }
+
   Manager manager_{"60000000"};
+  std::mutex mutex_;
   Words all_;
+  std::jthread reader_{[this](const std::stop_token& stop) {
+    for (; !stop.stop_requested(); nap(20)) {
+      const std::lock_guard lock(mutex_);
+      read();
+    }
+  }};
 };
 
 std::string agent_file(const Scene& scene, const std::string& level) {
