@@ -18,7 +18,7 @@ signet_precompile(signet_precompiled_tests ${signet_test_options} <filesystem> <
 if(CMAKE_CROSSCOMPILING_EMULATOR)
   set(signet_test_seconds 1800)
 elseif(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
-  set(signet_test_seconds 1500)
+  set(signet_test_seconds 900)
 else()
   set(signet_test_seconds 300)
 endif()
