@@ -1,3 +1,6 @@
+// The program signet-agent. For `run` and `serve`, this file reads the configuration, assembles the
+// board's keys, data and trainer, and hands them to the event loop in agent/daemon. Each other
+// command is a function in a file of its own.
 #include <cstdio>
 #include <cstdlib>
 #include <functional>

@@ -1,3 +1,6 @@
+// A *trainer* is your own program, which computes the gradients for the agent on the same board.
+// In each *round*, the agent sends it the model's parameters through a local socket, and turns its
+// gradient into a vote. The trainer keeps the data, and never talks to the coordinator.
 #pragma once
 
 #include <atomic>
