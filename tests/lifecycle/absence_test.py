@@ -167,12 +167,7 @@ class Absence(FleetCase):
 
     def test_the_result_names_a_board_that_missed_many_rounds(self):
         self.open("a", "b")
-        self.write_job({"stop.rounds": "100000000", "stop.wall_time_s": "10"})
-        self.fleet.await_boards()
-        with self.fleet.begin("start", "job.toml", "--wait") as waiting:
-            wait_for("rounds", lambda: self.fleet.ask("status")["round"] > 0)
-            self.fleet.switch_off("b")
-            self.assertRegex(waiting.stdout.read(), r"\n'b' missed \d+ of \d+ rounds\n")
+        self.assertRegex(self.train_and_lose("b", {"round.agents": "2"}), r"\n'b' missed \d+ of 1000 rounds\n")
 
     def test_old_logs_of_an_anomaly_job_are_deleted_unless_another_job_may_need_them(self):
         self.open()

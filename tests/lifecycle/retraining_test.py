@@ -82,6 +82,20 @@ class FleetCase(unittest.TestCase):
             self.fleet.ask("deploy", self.fleet.ask("status")["id"])
         self.fleet.decisions()
 
+    def train_and_lose(self, board, changes):
+        """Switches the board off after its first vote. Until then, its slow link keeps the run from ending."""
+        def has_voted():
+            status = self.fleet.ask("status")
+            return status["state"] == "collecting" and status["round"] > 0
+
+        self.fleet.restart(board, delay_s=0.1)
+        self.write_job(changes, {"stop.rounds": "1000", "round.deadline_min_s": "30"})
+        self.fleet.await_boards()
+        with self.fleet.begin("start", "job.toml", "--wait") as waiting:
+            wait_for("rounds", has_voted, 0.05)
+            self.fleet.switch_off(board)
+            return waiting.stdout.read()
+
     def states(self, job="j"):
         return {board: (model["state"], model["id"]) for board, model in self.fleet.decisions(job).items()}
 

@@ -41,11 +41,7 @@ class Withholding(FleetCase):
     def test_a_board_that_is_lost_midway_or_pauses_throughout_is_absent(self):
         self.open("a", "b", "c")
         self.train(ALL)
-        self.write_job(ALL, {"stop.rounds": "100000000", "stop.wall_time_s": "10"})
-        with self.fleet.begin("start", "job.toml", "--wait") as waiting:
-            wait_for("rounds", lambda: self.fleet.ask("status")["state"] == "collecting", 0.02)
-            self.fleet.switch_off("c")
-            self.assertIn("it was trained without 'c'", waiting.stdout.read())
+        self.assertIn("it was trained without 'c'", self.train_and_lose("c", ALL))
         self.fleet.switch_on("c")
         self.fleet.restart("c", paused=True)
         self.assertIn("it was trained without 'c'; paused: 'c'", self.train(ALL, code=USELESS))
