@@ -1,9 +1,11 @@
 #pragma once
 
+#include <atomic>
 #include <filesystem>
 #include <map>
 #include <mutex>
 #include <string>
+#include <thread>
 
 #include <mosquitto.h>
 
@@ -45,7 +47,7 @@ class Broker {
   std::string user_, password_;
 };
 
-/// Receives all retained and new messages of the broker.
+/// Receives all retained and new messages of the broker, until the broker ends.
 class Subscriber {
  public:
   explicit Subscriber(const Broker& broker) : handle_(mosquitto_new(nullptr, true, this)) {
@@ -61,11 +63,16 @@ class Subscriber {
     const bool connected = eventually(
         [&] { return mosquitto_connect(handle_, "127.0.0.1", port, 30) == MOSQ_ERR_SUCCESS; });
     SIGNET_CHECK(connected, "the broker was started");
-    mosquitto_loop_start(handle_);
+    // A thread of the library would have to be cancelled, which ThreadSanitizer cannot follow.
+    thread_ = std::thread([this] {
+      while (!stopping_)
+        if (mosquitto_loop(handle_, kTurnMs, 1) != MOSQ_ERR_SUCCESS) return;
+    });
   }
   ~Subscriber() {
+    stopping_ = true;
+    thread_.join();
     mosquitto_disconnect(handle_);
-    mosquitto_loop_stop(handle_, true);
     mosquitto_destroy(handle_);
   }
   Subscriber(const Subscriber&) = delete;
@@ -84,6 +91,8 @@ class Subscriber {
   }
 
  private:
+  static constexpr int kTurnMs = 50;
+
   void hear(const mosquitto_message& message) {
     const std::lock_guard lock(mutex_);
     heard_[message.topic] = std::string(static_cast<const char*>(message.payload),
@@ -93,6 +102,8 @@ class Subscriber {
   mosquitto* handle_;
   mutable std::mutex mutex_;
   std::map<std::string, std::string> heard_;
+  std::atomic<bool> stopping_ = false;
+  std::thread thread_;
 };
 
 }  // namespace signet::test
