@@ -16,6 +16,7 @@ void each_coverage_field(Saved& saved, Visit&& visit) {
   visit.later("best_classes", saved.best.classes);
   visit.later("last_absent", saved.last.absent);
   visit.later("best_quality", saved.best_quality);
+  visit.later("complete_round", saved.complete_round);
 }
 
 }  // namespace

@@ -25,6 +25,7 @@ struct SavedQuality {
   Coverage last = {}, best = {};
   /// With `is_earlier` if the run is done, and offers this model.
   Quality best_quality = {};
+  std::uint64_t complete_round = 0;  ///< of the last evaluation by all boards; 0: not known
 };
 
 Bytes pack_quality(const SavedQuality& saved);

@@ -45,6 +45,7 @@ RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, In
       last_(std::move(saved.quality.last)),
       best_(std::move(saved.quality.best)),
       best_quality_(std::move(saved.quality.best_quality)),
+      complete_round_(saved.quality.complete_round),
       model_path_(saved.ending ? saved.ending->model : "") {
   watch_.restore(std::move(saved.quality.quality), saved.evaluations);
   if (saved.ending && saved.ending->how == StoredEnding::How::Done)
@@ -96,6 +97,7 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
                  judged.enough && (competes || !exports_.best().known()));
   if (machine_.is_start(judged.next_round)) watch_.add_start(score());
   cover(judged.next_round, result->boards, machine_.recalls());
+  if (judged.absent.empty()) complete_round_ = judged.next_round.value;
   last_.absent = judged.absent;
   last_.absent.resize(std::min<std::size_t>(last_.absent.size(), 10));
   if (!judged.enough || judged.snapshot == nullptr) return;
@@ -265,8 +267,8 @@ void RunResults::save_evaluations(std::size_t count) {
 
 void RunResults::save_quality() {
   if (stage_ != Stage::Abandoned)
-    actions_.emplace_back(
-        SavedQuality{last_quality(), comparable_, error_counts_, last_, best_, best_quality_});
+    actions_.emplace_back(SavedQuality{last_quality(), comparable_, error_counts_, last_, best_,
+                                       best_quality_, complete_round_});
 }
 
 // --- the end --------------------------------------------------------------------------------
@@ -279,10 +281,26 @@ bool RunResults::is_ordinary_run() const {
          job.model.loss != LossKind::Reconstruction;
 }
 
-bool RunResults::has_lost_a_board() const {
-  return std::ranges::any_of(machine_.roster().members(), [this](const auto& named) {
-    return named.second.voted_rounds > 0 && !attendance_of(machine_, named.first).took_part();
+/// True if a board has voted, but taken no part. With `after`, a board does not count if it has
+/// cast more votes after that round than it has missed at the end.
+bool RunResults::has_lost_a_board(std::uint64_t after) const {
+  return std::ranges::any_of(machine_.roster().members(), [&](const auto& named) {
+    const Member& board = named.second;
+    const std::uint64_t missed = machine_.replica().next_round().value - board.voted_until.value;
+    return board.voted_rounds > 0 && !attendance_of(machine_, named.first).took_part() &&
+           (after == 0 || board.voted_rounds <= after + missed);
   });
+}
+
+/// While boards take turns to pause, they all go on teaching the model, but no evaluation is
+/// complete. The `last` model may still have forgotten an absent board, so it must be much better.
+bool RunResults::has_outgrown(const ModelScore& best, const Quality& last) const {
+  if (has_lost_a_board(complete_round_) || !lost_classes(best_.classes, last_.classes).empty())
+    return false;
+  if (const auto mistakes = last.score.mistakes())
+    return has_many_more_mistakes(best.mistakes().value_or(0), *mistakes, judged_samples(last));
+  return last.score.mean_error &&
+         is_much_higher(best.mean_error.value_or(0), *last.score.mean_error);
 }
 
 /// True if the last model is to be offered although `best` has a better result.
@@ -293,7 +311,8 @@ bool RunResults::is_last_preferred(const KeptModel& best) const {
   const Quality last = last_quality();
   if (!current_score().known() || !watch_.may_offer(last)) return false;
   if (!watch_.may_offer(best_quality_)) return true;
-  if (!last_.absent.empty()) return is_ordinary_run() && !has_lost_a_board();
+  if (!last_.absent.empty())
+    return (is_ordinary_run() && !has_lost_a_board()) || has_outgrown(best_quality_.score, last);
   // Small losses against the starting model would add up, night after night. But the held-out
   // samples may lack what is new in the data.
   if (machine_.is_start(RoundId{best.round})) return watch_.has_learned();

@@ -131,7 +131,8 @@ class RunResults {
   void plan(Instant now);
   void plan_end();
   bool is_ordinary_run() const;
-  bool has_lost_a_board() const;
+  bool has_lost_a_board(std::uint64_t after = 0) const;
+  bool has_outgrown(const ModelScore& best, const Quality& last) const;
   bool is_last_preferred(const KeptModel& best) const;
   void choose_offer();
   Quality last_quality() const { return with_boards(with_data_warnings(watch_.quality())); }
@@ -164,7 +165,8 @@ class RunResults {
   Coverage last_, best_;
   ClassResults by_class_, best_by_class_;
   Quality best_quality_;
-  bool prefers_last_ = false;  // although another model has a better score
+  std::uint64_t complete_round_;  // see SavedQuality
+  bool prefers_last_ = false;     // although another model has a better score
   bool start_tested_ = false;
   std::size_t tests_open_ = 0;
   std::deque<Evaluated> unsaved_;  // evaluations that may have to wait for their model

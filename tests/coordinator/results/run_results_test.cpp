@@ -183,9 +183,8 @@ Job held_out_job(std::uint64_t rounds) {
 /// A run of three boards, which evaluate the model after each round.
 class HeldOutRun : public test::RoundFixture {
  public:
-  explicit HeldOutRun(const Job& job)
-      : RoundFixture(job, deciding_state()),
-        results(machine(), {false, "last", 1'000'000'000, {}}, {}, now) {
+  explicit HeldOutRun(const Job& job) : RoundFixture(job, deciding_state()) {
+    restart_results();
     for (const std::string& name : boards_) {
       Hello hello = hello_of(name, true);
       hello.job_version = kJobVersion;
@@ -207,15 +206,28 @@ class HeldOutRun : public test::RoundFixture {
     pass(job().round.deadline_min);
     advance();
   }
+  /// All boards but one vote and evaluate.
+  void rounds_without(const std::string& board, int count, const HoldoutSums& sums) {
+    std::iter_swap(std::ranges::find(boards_, board), boards_.rbegin());
+    for (int done = 0; done < count; ++done) round(sums, 2, 2);
+  }
+  /// Replaces the results by what a state file would hold of them.
+  void restart_results() {
+    const auto quality = unpack_quality(saved_);
+    REQUIRE(quality);
+    results = std::make_unique<RunResults>(machine(),
+                                           RunResults::Setup{false, "last", 1'000'000'000, best_},
+                                           RunResults::Saved{{}, *quality, {}}, now);
+  }
   /// Returns the offered file.
   std::string finish() {
     pass(std::chrono::minutes(10));
     advance();
-    REQUIRE(results.over());
-    return results.offered_model();
+    REQUIRE(results->over());
+    return results->offered_model();
   }
 
-  RunResults results;
+  std::unique_ptr<RunResults> results;
 
  private:
   static RunState deciding_state() {
@@ -224,17 +236,20 @@ class HeldOutRun : public test::RoundFixture {
     return state;
   }
   void advance() {
-    for (const CoordinatorAction& action : std::exchange(actions, {})) results.follow(now, action);
-    while (const auto action = results.next(now))
+    for (const CoordinatorAction& action : std::exchange(actions, {})) results->follow(now, action);
+    while (const auto action = results->next(now))
       if (const auto* write = std::get_if<WriteModel>(&*action)) {
         if (is_better(write->model.score, best_ ? best_->score : ModelScore()))
           best_ = KeptModel{"best", write->model.round.value, write->model.score};
-        results.written(now, {}, best_);
+        results->written(now, {}, best_);
+      } else if (const auto* quality = std::get_if<SavedQuality>(&*action)) {
+        saved_ = pack_quality(*quality);
       }
   }
 
   Words boards_{"ada", "bob", "cy"};
   std::optional<KeptModel> best_;
+  Bytes saved_;
 };
 
 /// The numbers of correct samples in two classes of 100 samples in all.
@@ -270,7 +285,7 @@ TEST_CASE("a model that one board has not evaluated is not the best one",
   const auto best_round = [](const Evaluations& evaluations) {
     HeldOutRun run(held_out_job(100));
     for (const auto& [correct, boards] : evaluations) run.round(classified(50, correct), boards);
-    return run.results.better_model().value_or(KeptModel()).round;
+    return run.results->better_model().value_or(KeptModel()).round;
   };
   CHECK(best_round({{15, 3}, {20, 2}, {18, 3}, {17, 3}}) == 3);
   CHECK(best_round({{15, 3}, {20, 2}}) == 1);
@@ -289,10 +304,10 @@ TEST_CASE("a regression offers the round with the lowest loss, however small its
   }
   HeldOutRun run(job);
   run.round(with_error(0.5));
-  CHECK(run.results.outcome() == ModelOutcome::None);
+  CHECK(run.results->outcome() == ModelOutcome::None);
   run.round(with_error(0.501));
   CHECK(run.finish() == offered);
-  CHECK(run.results.outcome() == ModelOutcome::Useful);
+  CHECK(run.results->outcome() == ModelOutcome::Useful);
 }
 
 TEST_CASE("a classifier offers its last round unless that does harm", "[coordinator][results]") {
@@ -311,7 +326,7 @@ TEST_CASE("a job that balances its classes is judged by the balanced accuracy",
   run.round(classified(81, 10, 10));
   run.round(classified(90, 5, 10));
   CHECK(run.finish() == "best");
-  const Quality quality = run.results.quality();
+  const Quality quality = run.results->quality();
   CHECK(quality.score.accuracy.value_or(0) == Approx(0.91));
   CHECK(quality.score.balanced_accuracy.value_or(0) == Approx(0.95));
   CHECK(quality.trivial.balanced_accuracy == 0.5);
@@ -326,6 +341,53 @@ TEST_CASE("after incomplete evaluations, only a lost board makes a run offer an 
   CHECK(run.finish() == (is_lost ? "best" : "last"));
 }
 
+TEST_CASE("a weak early model is not offered if it lacks more votes than a board has missed",
+          "[coordinator][results]") {
+  const bool restarts = GENERATE(false, true);
+  const auto [complete, turn, offered] = GENERATE(table<int, int, std::string>(
+      {{1, 12, "last"}, {1, 6, "last"}, {1, 5, "best"}, {25, 0, "best"}, {25, 1, "best"}}));
+  CAPTURE(restarts, complete, turn);
+  HeldOutRun run(held_out_job(static_cast<std::uint64_t>(complete + 2 * turn) + 10));
+  for (int round = 0; round < complete; ++round) run.round(classified(41, 41));
+  run.rounds_without("ada", turn, classified(45, 45));
+  run.rounds_without("bob", turn, classified(46, 46));
+  if (restarts) run.restart_results();
+  run.rounds_without("cy", 10, classified(47, 47));
+  CHECK(run.finish() == offered);
+}
+
+TEST_CASE("boards that pause in turns get the last model only if it is much better",
+          "[coordinator][results]") {
+  const bool has_classes = GENERATE(false, true), has_patience = GENERATE(false, true);
+  const std::uint32_t error = GENERATE(10U, 14U);
+  CAPTURE(has_classes, has_patience, error);
+  const auto sums = [&](std::uint32_t percent) {
+    return has_classes ? classified(50, 50 - percent) : with_error(percent / 100.0);
+  };
+  Job job = has_classes ? held_out_job(34) : regression_job(34);
+  if (has_patience) job.stop.patience = 100;
+  HeldOutRun run(job);
+  run.round(sums(20));
+  for (const char* board : {"ada", "bob", "cy"}) run.rounds_without(board, 11, sums(error));
+  CHECK(run.finish() == (error == 10 ? "last" : "best"));
+}
+
+TEST_CASE("a class that only the lost board has measured keeps the early model",
+          "[coordinator][results]") {
+  Job job = held_out_job(35);
+  job.data.classes = job.model.outputs = 3;
+  const HoldoutSums weak{100, 80, 10, {40, 40, 20}, {30, 30, 20}, {30, 10, 0, 10, 30, 0, 0, 0, 20}};
+  const HoldoutSums all{100, 100, 1, {40, 40, 20}, {40, 40, 20}, {40, 0, 0, 0, 40, 0, 0, 0, 20}};
+  const HoldoutSums two{100, 100, 1, {50, 50, 0}, {50, 50, 0}, {50, 0, 0, 0, 50, 0, 0, 0, 0}};
+  const bool is_lost = GENERATE(false, true);
+  HeldOutRun run(job);
+  run.round(weak);
+  run.rounds_without("ada", 12, weak);
+  run.rounds_without("bob", 12, weak);
+  run.rounds_without("cy", 10, is_lost ? two : all);
+  CHECK(run.finish() == (is_lost ? "best" : "last"));
+}
+
 TEST_CASE("only a blended forecast is useful although the trivial answer beats it",
           "[coordinator][results]") {
   Job job = regression_job(1);
@@ -334,10 +396,10 @@ TEST_CASE("only a blended forecast is useful although the trivial answer beats i
   HeldOutRun run(job);
   run.round(with_error(1.2));
   run.finish();
-  CHECK(run.results.outcome() ==
+  CHECK(run.results->outcome() ==
         (job.data.series.drifts ? ModelOutcome::Useful : ModelOutcome::NotUseful));
-  CHECK(verdict_of(run.results.quality()) == Verdict::NoBetter);
-  CHECK(run.results.quality().warnings.at(0).ends_with("except in ONNX.") ==
+  CHECK(verdict_of(run.results->quality()) == Verdict::NoBetter);
+  CHECK(run.results->quality().warnings.at(0).ends_with("except in ONNX.") ==
         job.data.series.drifts);
 }
 
