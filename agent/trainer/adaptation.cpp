@@ -5,13 +5,13 @@
 #include <string>
 #include <utility>
 
+#include "agent/trainer/batch_source.hpp"
 #include "agent/trainer/held_out.hpp"
 #include "core/base/margins.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/sampler.hpp"
-#include "core/model/losses.hpp"
 
 namespace signet {
 namespace adaptation_detail {
@@ -82,12 +82,12 @@ class Adapter {
       : samples_(samples),
         cancelled_(cancelled),
         count_(among.empty() ? samples.data.size() : among.size()),
-        sampler_(job.seed, 0, samples.data.size(), kBatch, std::move(among)),
+        source_(batch_source(job, samples.data, std::move(among))),
+        sampler_(job.seed, 0, samples.data.size(), kBatch, std::move(source_.samples)),
         network_(network_of(with_adapted_layers(job.model))),
         gradient_(network_.trained_count()) {
     batch_.fills_from_normalisation = fills_from_normalisation(samples);
-    if (job.training.balance_classes)
-      batch_.class_offsets = balancing_offsets(samples.data.labels(), job.model.outputs);
+    batch_.class_offsets = source_.class_offsets;
   }
 
   Result<std::vector<float>> adapt(std::span<const float> shared) {
@@ -152,6 +152,7 @@ class Adapter {
   OwnSamples samples_;
   const Cancelled& cancelled_;
   std::size_t count_;
+  BatchSource source_;  // sampler_ takes its samples
   Sampler sampler_;
   Network network_;
   Batch batch_;

@@ -50,14 +50,12 @@ double softmax_cross_entropy(std::span<const float> outputs, std::span<const std
   return loss;
 }
 
-std::vector<float> balancing_offsets(std::span<const std::int32_t> labels, std::size_t classes) {
-  std::vector<double> counts(classes);
-  for (const std::int32_t label : labels) ++counts[static_cast<std::size_t>(label)];
-  const double most = std::ranges::max(counts);
-  std::vector<float> offsets(classes);
-  for (std::size_t c = 0; c < classes; ++c)
-    if (counts[c] > 0)
-      offsets[c] = static_cast<float>(std::round(8 * std::log(counts[c] / most)) / 16);
+std::vector<float> balancing_offsets(std::span<const std::uint64_t> class_sizes) {
+  const auto most = static_cast<double>(std::ranges::max(class_sizes));
+  std::vector<float> offsets(class_sizes.size());
+  for (std::size_t c = 0; c < offsets.size(); ++c)
+    if (const auto size = static_cast<double>(class_sizes[c]); size > 0)
+      offsets[c] = static_cast<float>(std::round(8 * std::log(size / most)) / 16);
   return offsets;
 }
 

@@ -17,10 +17,10 @@ double softmax_cross_entropy(std::span<const float> outputs, std::span<const std
                              std::span<const float> offsets = {});
 
 /// Offsets with which a model learns probabilities that are divided by the square root of the
-/// classes' shares among `labels`, so that it names rare classes more often. Dividing by the shares
+/// classes' shares of the samples, so that it names rare classes more often. Dividing by the shares
 /// themselves would give too many false alarms. Classes without samples get 0. They are multiples
 /// of 1/16, so that a loss does not give exact counts away.
-std::vector<float> balancing_offsets(std::span<const std::int32_t> labels, std::size_t classes);
+std::vector<float> balancing_offsets(std::span<const std::uint64_t> class_sizes);
 
 /// Sum over samples of the mean over outputs of (y - t)^2.
 ///

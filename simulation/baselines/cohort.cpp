@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "agent/trainer/batch_source.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/check.hpp"
 #include "core/base/random.hpp"
@@ -44,12 +45,12 @@ Result<Cohort> Cohort::create(const Job& job, const ReadyFleet& fleet,
     const ReadyBoard& board = boards[i];
     const std::uint64_t name = hash_text(board.name);
     const std::size_t samples = board.data->size();
+    BatchSource source = batch_source(job, *board.data, board.split.training);
     cohort.agents_.push_back(
         {board.data, mix(mix(job.seed, name), kBaselineDropout),
-         Sampler(Learner::sampling_seed(job), name, samples, batches[i], board.split.training),
+         Sampler(Learner::sampling_seed(job), name, samples, batches[i], std::move(source.samples)),
          batches[i], static_cast<float>(static_cast<double>(samples) / all), board.normalisation,
-         job.training.balance_classes ? balancing_offsets(board.data->labels(), job.model.outputs)
-                                      : std::vector<float>()});
+         std::move(source.class_offsets)});
   }
   cohort.pool_ = std::make_unique<Pool>(threads);
   cohort.vectors_ = std::make_unique<OrderedVectors>(*cohort.pool_, cohort.dimension());

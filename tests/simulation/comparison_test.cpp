@@ -116,7 +116,10 @@ TEST_CASE("a baseline balances classes as an agent does", "[fleet][baselines]") 
   REQUIRE(cohort);
   Batch batch;
   fleet.boards[0].data->gather(cohort->draw(0, RoundId{0}), fleet.normalisation, batch);
-  batch.class_offsets = balancing_offsets(fleet.boards[0].data->labels(), test::kSmallClasses);
+  std::vector<std::uint64_t> sizes(test::kSmallClasses);
+  for (const std::int32_t label : fleet.boards[0].data->labels())
+    ++sizes[static_cast<std::size_t>(label)];
+  batch.class_offsets = balancing_offsets(sizes);
   std::vector<float> expected(cohort->dimension());
   Network::create(job.model)->loss_and_gradient(cohort->initial_parameters(), batch.view(), 0,
                                                 expected);

@@ -24,9 +24,8 @@ TEST_CASE("softmax cross-entropy is -log of the label's share", "[core][model]")
 }
 
 TEST_CASE("offsets that balance classes are added to the outputs", "[core][model]") {
-  std::vector<std::int32_t> labels(100, 0);
-  labels.push_back(2);
-  const std::vector<float> offsets = balancing_offsets(labels, 3);
+  const std::vector<std::int32_t> labels{2};
+  const std::vector<float> offsets = balancing_offsets(std::vector<std::uint64_t>{100, 0, 1});
   CHECK(offsets == std::vector<float>{0, 0, -2.3125F});  // log(1 / 100) / 2 = -2.303
   const std::vector<float> outputs{1, 1, 3.3125F};
   std::vector<float> gradient(3);
