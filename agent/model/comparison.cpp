@@ -2,13 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <numeric>
 #include <optional>
 #include <string>
 #include <utility>
 
-#include "core/base/margins.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/places.hpp"
@@ -115,7 +113,6 @@ class ErrorMeter {
     SampleErrors result{std::move(errors_), {}};
     if (classifies()) {
       result.score.accuracy = 1 - result.mean();
-      result.mistakes_among = result.errors.size();
     } else if (is_regression(card_.model.loss)) {
       result.score.mean_error = absolute_sum_ / static_cast<double>(result.errors.size());
     } else {
@@ -162,17 +159,15 @@ class ErrorMeter {
   double absolute_sum_ = 0;
 };
 
-void balance_classes(std::span<const std::int32_t> labels, SampleErrors& found) {
-  std::map<std::int32_t, std::uint64_t> counts;
-  for (const std::int32_t label : labels) ++counts[label];
-  const double each = static_cast<double>(labels.size()) / static_cast<double>(counts.size());
-  std::uint64_t rarest = labels.size();
+void count_mistakes(std::span<const std::int32_t> labels, bool is_balanced, SampleErrors& found) {
+  std::vector<ClassMistakes> classes(static_cast<std::size_t>(std::ranges::max(labels)) + 1);
   for (std::size_t i = 0; i < labels.size(); ++i) {
-    found.errors[i] *= each / static_cast<double>(counts[labels[i]]);
-    rarest = std::min(rarest, counts[labels[i]]);
+    ClassMistakes& one = classes[static_cast<std::size_t>(labels[i])];
+    ++one.samples;
+    one.wrong += found.errors[i];
   }
-  found.score.balanced_accuracy = 1 - found.mean();
-  found.mistakes_among = balanced_samples(counts.size(), rarest);
+  found.mistakes = {.classes = std::move(classes), .is_balanced = is_balanced};
+  if (is_balanced) found.score.balanced_accuracy = 1 - found.mistakes.share();
 }
 
 /// The data settings as a model file has them, without those of classes and the backbone's bytes.
@@ -248,7 +243,7 @@ Result<SampleErrors> sample_errors(const ModelCard& card, std::span<const float>
     meter.add(batch, outputs);
   }
   SampleErrors result = std::move(meter).result();
-  if (scale.balances_classes && result.score.accuracy) balance_classes(picked.labels(), result);
+  if (result.score.accuracy) count_mistakes(picked.labels(), scale.balances_classes, result);
   return result;
 }
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/mistakes.hpp"
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 #include "core/model/file/model_card.hpp"
@@ -33,9 +34,8 @@ struct SampleErrors {
   /// For each sample: 1 for a wrong class, or the mean absolute error of the targets, or the mean
   /// squared error of a reconstruction. It is infinite instead of NaN.
   std::vector<double> errors;
-  ModelScore score;  ///< accuracy and balanced_accuracy, mean_error or loss
-  /// Only of a classifier: the number of samples, or their balanced_samples().
-  std::optional<std::uint64_t> mistakes_among = {};
+  ModelScore score;        ///< accuracy and balanced_accuracy, mean_error or loss
+  Mistakes mistakes = {};  ///< only a classifier has classes here
 
   double mean() const;
 };

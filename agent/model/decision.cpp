@@ -18,9 +18,9 @@ Decision decide(const Evidence& evidence) {
     return has_shrunk && !evidence.old_is_useless ? Decision::DeclineFewSamples : Decision::Take;
   }
   // The newer of two similar models usually suits later rows better.
-  const bool does_harm =
-      held.mistakes_among ? has_many_more_mistakes(held.error, held.old_error, *held.mistakes_among)
-                          : is_much_higher(held.error, held.old_error);
+  const bool classifies = !held.mistakes.classes.empty();
+  const bool does_harm = classifies ? has_many_more_mistakes(held.mistakes, held.old_mistakes)
+                                    : is_much_higher(held.error, held.old_error);
   return does_harm || !std::isfinite(held.error) ? Decision::DeclineWorse : Decision::Take;
 }
 

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <optional>
 
+#include "core/base/mistakes.hpp"
+
 namespace signet {
 
 /// A comparison on fewer held-out samples than this shows next to nothing.
@@ -14,8 +16,8 @@ inline constexpr std::size_t kComparedSamplesMin = 20;
 /// Two models on the same held-out samples, which neither has trained on.
 struct Comparison {
   std::size_t samples = 0;
-  double error = 0, old_error = 0;  ///< means; of a classifier, the shares of mistakes
-  std::optional<std::uint64_t> mistakes_among = {};  ///< see SampleErrors
+  double error = 0, old_error = 0;            ///< means
+  Mistakes mistakes = {}, old_mistakes = {};  ///< of classifiers, which are judged by these
 };
 
 /// All that a board knows about a new model and the old one.

@@ -1,7 +1,7 @@
 #include "agent/model/measurement.hpp"
 
 #include <algorithm>
-#include <map>
+#include <vector>
 
 #include "agent/model/board_labels.hpp"
 #include "agent/model/comparison.hpp"
@@ -60,8 +60,11 @@ void compare_models(const ModelPair& pair, const StoredModel& old, Measurement& 
   const auto old_errors = held_out_errors(old_card, reference ? *reference : old.model.parameters,
                                           data.get(), share, scale);
   if (!old_errors) return;
-  found.evidence.held_out = {errors->errors.size(), errors->mean(), old_errors->mean(),
-                             errors->mistakes_among};
+  found.evidence.held_out = {.samples = errors->errors.size(),
+                             .error = errors->mean(),
+                             .old_error = old_errors->mean(),
+                             .mistakes = errors->mistakes,
+                             .old_mistakes = old_errors->mistakes};
   found.compared = errors->score;
   found.old_compared = old_errors->score;
   if (scale.classes) return;
@@ -78,14 +81,18 @@ bool loses_on(const ModelCard& card, const Dataset& data, std::span<const std::s
     const auto trivial = trivial_regression(data, held);
     return trivial && is_clearly_worse(errors.score, trivial->score, samples.size());
   }
-  std::map<std::int32_t, double> counts;
-  double most = 0;
-  for (const std::size_t sample : samples) most = std::max(most, ++counts[data.labels()[sample]]);
-  ModelScore trivial{most / static_cast<double>(samples.size())};
-  trivial.balanced_accuracy = 1 / static_cast<double>(counts.size());
+  std::vector<std::uint64_t> counts;
+  for (const ClassMistakes& one : errors.mistakes.classes)
+    if (one.samples > 0) counts.push_back(static_cast<std::uint64_t>(one.samples));
   // A log with one class cannot show what a model is good for.
-  return counts.size() > 1 &&
-         is_clearly_worse(errors.score, trivial, errors.mistakes_among.value_or(0));
+  if (counts.size() < 2) return false;
+  const auto [rarest, most] = std::ranges::minmax(counts);
+  const ModelScore trivial{
+      .accuracy = static_cast<double>(most) / static_cast<double>(samples.size()),
+      .balanced_accuracy = 1 / static_cast<double>(counts.size())};
+  const std::uint64_t judged =
+      errors.mistakes.is_balanced ? balanced_samples(counts.size(), rarest) : samples.size();
+  return is_clearly_worse(errors.score, trivial, judged);
 }
 
 bool is_useless(const ModelPair& pair, const StoredModel& old) {

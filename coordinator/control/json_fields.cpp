@@ -114,4 +114,18 @@ bool from_json_value(const Json& json, Quality& value) {
   return reader.wrong.empty();
 }
 
+Json to_json_value(const std::vector<ClassMistakes>& classes) {
+  Json list = Json::array();
+  for (const ClassMistakes& one : classes)
+    list.push_back({{"samples", one.samples}, {"wrong", one.wrong}});
+  return list;
+}
+
+bool from_json_value(const Json& json, ClassMistakes& value) {
+  FieldReader reader{json, ""};
+  reader("samples", value.samples);
+  reader("wrong", value.wrong);
+  return reader.wrong.empty();
+}
+
 }  // namespace signet

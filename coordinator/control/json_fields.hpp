@@ -12,6 +12,7 @@
 #include "coordinator/control/fields.hpp"
 #include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/base/json.hpp"
+#include "core/base/mistakes.hpp"
 
 namespace signet {
 
@@ -30,6 +31,8 @@ Json to_json_value(const std::vector<JobProblem>& problems);
 bool from_json_value(const Json& json, JobProblem& value);
 Json to_json_value(const std::vector<ClassRecall>& classes);
 bool from_json_value(const Json& json, ClassRecall& value);
+Json to_json_value(const std::vector<ClassMistakes>& classes);
+bool from_json_value(const Json& json, ClassMistakes& value);
 Json to_json_value(const Quality& quality);
 bool from_json_value(const Json& json, Quality& value);
 

@@ -17,6 +17,8 @@ void each_coverage_field(Saved& saved, Visit&& visit) {
   visit.later("last_absent", saved.last.absent);
   visit.later("best_quality", saved.best_quality);
   visit.later("complete_round", saved.complete_round);
+  visit.later("last_mistakes", saved.last.mistakes);
+  visit.later("best_mistakes", saved.best.mistakes);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/base/bytes.hpp"
+#include "core/base/mistakes.hpp"
 #include "core/base/result.hpp"
 #include "core/predict/evaluation/quality.hpp"
 
@@ -15,6 +16,8 @@ struct Coverage {
   std::uint64_t boards = 0;  ///< 0: test data, or not known
   std::vector<ClassRecall> classes = {};
   std::vector<std::string> absent = {};  ///< some of BoardsJudged::absent
+  /// By label, on the evaluated samples. Empty if classes are not counted, or were not saved.
+  std::vector<ClassMistakes> mistakes = {};
 };
 
 /// The last evaluation of a run in its state file, with all that its model file needs.

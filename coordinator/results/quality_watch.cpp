@@ -77,6 +77,13 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
   return quality;
 }
 
+void add_adapted(const AdaptedResults& own, Quality& quality) {
+  if (own.adapted_boards == 0) return;
+  quality.adapted = own.all.adapted;
+  quality.adapted_boards = own.adapted_boards;
+  quality.adapted_by_board = own.by_board;
+}
+
 QualityWatch::QualityWatch(const Job& job, bool continues)
     : classifies_(has_accuracy(job.model.loss)),
       balanced_(job.training.balance_classes),

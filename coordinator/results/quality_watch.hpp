@@ -14,6 +14,9 @@ namespace signet {
 /// The result of the boards with its trivial answer.
 Quality held_out_quality(const Job& job, const HoldoutResult& result, const Normalisation& run);
 
+/// Adds the result of the boards' own models, if any was adapted.
+void add_adapted(const AdaptedResults& own, Quality& quality);
+
 /// Collects the evaluations and losses of a run, and says whether its model is any good.
 class QualityWatch {
  public:

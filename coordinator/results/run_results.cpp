@@ -4,7 +4,6 @@
 #include <memory>
 #include <utility>
 
-#include "coordinator/round/attendance.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
 #include "core/base/margins.hpp"
@@ -23,13 +22,6 @@ ExportedModel exported(const OfferedModel& model) {
 SharedSnapshot copy_of(RoundId round, std::uint64_t digest, std::span<const float> parameters) {
   return std::make_shared<const SnapshotRecord>(
       SnapshotRecord{round, digest, {parameters.begin(), parameters.end()}});
-}
-
-void add_adapted(const AdaptedResults& own, Quality& quality) {
-  if (own.adapted_boards == 0) return;
-  quality.adapted = own.all.adapted;
-  quality.adapted_boards = own.adapted_boards;
-  quality.adapted_by_board = own.by_board;
 }
 
 }  // namespace run_results_detail
@@ -97,6 +89,8 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
                  judged.enough && (competes || !exports_.best().known()));
   if (machine_.is_start(judged.next_round)) watch_.add_start(score());
   cover(judged.next_round, result->boards, machine_.recalls());
+  for (const HoldoutResult::Class& one : result->classes)
+    last_.mistakes.push_back({.samples = one.samples, .wrong = one.samples - one.correct});
   if (judged.absent.empty()) complete_round_ = judged.next_round.value;
   last_.absent = judged.absent;
   last_.absent.resize(std::min<std::size_t>(last_.absent.size(), 10));
@@ -171,6 +165,10 @@ void RunResults::tested(const TestModel& request, TestResult result) {
     if (by_class_.classes[label].samples >= kGroupMin)
       classes[label].recall = by_class_.classes[label].recall();
   cover(request.model.round, 0, std::move(classes));
+  if (!last_.classes.empty())
+    for (const ClassCounts& one : by_class_.classes)
+      last_.mistakes.push_back({.samples = static_cast<double>(one.samples),
+                                .wrong = static_cast<double>(one.samples - one.correct)});
   if (request.reason == TestModel::Reason::Due)
     add_candidate({request.model.owner, score()}, false);
 }
@@ -273,84 +271,6 @@ void RunResults::save_quality() {
 
 // --- the end --------------------------------------------------------------------------------
 
-/// The kind of run for which `./dev paper replay` has measured the choice of a round.
-bool RunResults::is_ordinary_run() const {
-  const Job& job = machine_.job();
-  return !machine_.continues() && !setup_.has_test_data && !job.stop.patience &&
-         !job.privacy.enabled() && external_parameters(job.model) == 0 &&
-         job.model.loss != LossKind::Reconstruction;
-}
-
-/// True if a board has voted, but taken no part. With `after`, a board does not count if it has
-/// cast more votes after that round than it has missed at the end.
-bool RunResults::has_lost_a_board(std::uint64_t after) const {
-  return std::ranges::any_of(machine_.roster().members(), [&](const auto& named) {
-    const Member& board = named.second;
-    const std::uint64_t missed = machine_.replica().next_round().value - board.voted_until.value;
-    return board.voted_rounds > 0 && !attendance_of(machine_, named.first).took_part() &&
-           (after == 0 || board.voted_rounds <= after + missed);
-  });
-}
-
-/// While boards take turns to pause, they all go on teaching the model, but no evaluation is
-/// complete. The `last` model may still have forgotten an absent board, so it must be much better.
-bool RunResults::has_outgrown(const ModelScore& best, const Quality& last) const {
-  if (has_lost_a_board(complete_round_) || !lost_classes(best_.classes, last_.classes).empty())
-    return false;
-  if (const auto mistakes = last.score.mistakes())
-    return has_many_more_mistakes(best.mistakes().value_or(0), *mistakes, judged_samples(last));
-  return last.score.mean_error &&
-         is_much_higher(best.mean_error.value_or(0), *last.score.mean_error);
-}
-
-/// True if the last model is to be offered although `best` has a better result.
-bool RunResults::is_last_preferred(const KeptModel& best) const {
-  if (repeats_end() && chose_earlier_) return !*chose_earlier_;
-  // Only the last model knows a class, which may have no held-out rows.
-  if (best_.round == best.round && !lost_classes(last_.classes, best_.classes).empty()) return true;
-  const Quality last = last_quality();
-  if (!current_score().known() || !watch_.may_offer(last)) return false;
-  if (!watch_.may_offer(best_quality_)) return true;
-  if (!last_.absent.empty())
-    return (is_ordinary_run() && !has_lost_a_board()) || has_outgrown(best_quality_.score, last);
-  // Small losses against the starting model would add up, night after night. But the held-out
-  // samples may lack what is new in the data.
-  if (machine_.is_start(RoundId{best.round})) return watch_.has_learned();
-  if (machine_.continues() && !is_better(last.score, last.start)) return false;
-  if (last.is_untested()) return true;
-  // A classifier goes on learning its rare classes, which a few held-out samples do not show.
-  if (const auto mistakes = last.score.mistakes(); is_ordinary_run())
-    return mistakes && !has_many_more_mistakes(*mistakes, best.score.mistakes().value_or(1),
-                                               judged_samples(last));
-  // Stretches that cannot show a lead over the trivial answer cannot show one between two rounds.
-  return is_lead_negligible(best.score, last.score, judged_samples(last)) ||
-         2 * best_quality_.by_board.unclear > best_quality_.by_board.judged;
-}
-
-void RunResults::choose_offer() {
-  const std::optional<KeptModel> best = better_model();
-  if (!best || !may_offer_earlier_model(machine_.job())) return;
-  // The coordinator may have been killed between the model's file and its evaluation.
-  if (best_quality_.round != best->round) {
-    best_quality_ = earlier_quality(last_quality(), best->round, best->score);
-    best_by_class_ = {};
-    actions_.emplace_back(KeepEvaluation{RoundId{best->round}});
-  } else {
-    run_results_detail::add_adapted(machine_.kept_adapted(), best_quality_);
-  }
-  best_quality_.is_earlier = true;
-  prefers_last_ = is_last_preferred(*best);
-  best_quality_.is_earlier = !prefers_last_;
-  if (prefers_last_) return;
-  best_quality_ = with_data_warnings(watch_.completed(best_quality_));
-  const std::string partial = "The model is that of round " + std::to_string(best->round) +
-                              ", and later ones may be better, but the last evaluation lacked " +
-                              names_text(last_.absent) + ". Train again with all boards.";
-  if (!last_.absent.empty() && std::ranges::count(best_quality_.warnings, partial) == 0)
-    best_quality_.warnings.push_back(partial);
-  actions_.emplace_back(KeepEvaluation{RoundId{best->round}, true});
-}
-
 ExportedModel RunResults::current_model() const {
   const Replica& x = machine_.replica();
   return {x.next_round(),
@@ -405,7 +325,7 @@ Quality RunResults::with_boards(Quality quality) const {
     quality.worst_board = machine_.worst_board().name;
     quality.worst = machine_.worst_board().score;
   }
-  run_results_detail::add_adapted(machine_.adapted(), quality);
+  add_adapted(machine_.adapted(), quality);
   return quality;
 }
 
@@ -460,11 +380,8 @@ ModelOutcome RunResults::outcome() const {
 
 std::optional<KeptModel> RunResults::better_model() const {
   const bool final_is_missing = summary_ && write_error_;
-  // A board has joined or was revoked since.
-  const bool of_other_boards =
-      best_.boards > 0 && best_.boards != last_.boards && last_.absent.empty();
-  if (setup_.best && (setup_.best->path == setup_.model_path || of_other_boards || prefers_last_) &&
-      !final_is_missing)
+  if (!setup_.best || final_is_missing) return setup_.best;
+  if (setup_.best->path == setup_.model_path || boards_have_changed() || prefers_last_)
     return std::nullopt;
   return setup_.best;
 }

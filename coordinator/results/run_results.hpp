@@ -16,6 +16,7 @@
 #include "coordinator/results/export_queue.hpp"
 #include "coordinator/results/exported_model.hpp"
 #include "coordinator/results/quality_watch.hpp"
+#include "coordinator/results/round_choice.hpp"
 #include "coordinator/round/round_machine.hpp"
 #include "coordinator/store/store.hpp"
 
@@ -130,11 +131,11 @@ class RunResults {
 
   void plan(Instant now);
   void plan_end();
-  bool is_ordinary_run() const;
-  bool has_lost_a_board(std::uint64_t after = 0) const;
-  bool has_outgrown(const ModelScore& best, const Quality& last) const;
-  bool is_last_preferred(const KeptModel& best) const;
+  bool boards_have_changed() const;
+  RoundEvidence evidence_against(const Quality& best) const;
   void choose_offer();
+  RoundReason decide_round();
+  void offer_best();
   Quality last_quality() const { return with_boards(with_data_warnings(watch_.quality())); }
   void test_start();
   void test(TestModel::Reason reason, ExportedModel model);

@@ -1,4 +1,4 @@
-add_library(signet_base STATIC check.cpp digest.cpp endpoint.cpp error.cpp margins.cpp name.cpp random.cpp result.cpp
+add_library(signet_base STATIC check.cpp digest.cpp endpoint.cpp error.cpp margins.cpp mistakes.cpp name.cpp random.cpp result.cpp
   text.cpp)
 add_library(signet::base ALIAS signet_base)
 target_include_directories(signet_base PUBLIC ${PROJECT_SOURCE_DIR})

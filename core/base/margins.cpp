@@ -7,7 +7,7 @@
 namespace signet {
 namespace margins_detail {
 
-constexpr double kMistakesByChance = 2;
+constexpr double kNegligibleShare = 0.01;
 
 /// How much more accurate `a` is than `b`; none unless both are classifiers.
 std::optional<double> accuracy_lead(const ModelScore& a, const ModelScore& b) {
@@ -26,9 +26,8 @@ bool is_much_higher(double error, double other) {
   return margins_detail::exceeds(error, other, 0.5);
 }
 
-bool has_many_more_mistakes(double share, double other, std::uint64_t samples) {
-  const auto count = static_cast<double>(std::max<std::uint64_t>(samples, 1));
-  return is_much_higher(share - margins_detail::kMistakesByChance / count, other);
+bool has_many_more_mistakes(const Mistakes& mistakes, const Mistakes& other) {
+  return is_much_higher(mistakes.share_beyond_chance(other), other.share());
 }
 
 // A class with one sample cannot have two mistakes.
@@ -71,17 +70,18 @@ bool is_clear_lead(double lead, double standard_error) {
   return lead > 2 * standard_error;
 }
 
-bool is_lead_negligible(const ModelScore& best, const ModelScore& other, std::uint64_t samples) {
-  constexpr double kErrorShare = 0.01;
-  if (const auto lead = margins_detail::accuracy_lead(best, other))
-    return *lead <= kErrorShare * other.mistakes().value_or(0) ||
-           (samples > 0 &&
-            std::round(*lead * static_cast<double>(samples)) <= margins_detail::kMistakesByChance);
+bool has_hardly_more_mistakes(const Mistakes& mistakes, const Mistakes& best) {
+  constexpr double kRounding = 1e-12;
+  return (1 - margins_detail::kNegligibleShare) * mistakes.share() <= best.share() ||
+         mistakes.share_beyond_chance(best) <= best.share() + kRounding;
+}
+
+bool is_lead_negligible(const ModelScore& best, const ModelScore& other) {
   // A squared loss is compared in the unit of the targets.
   const bool is_squared = other.mean_error && other.rms_error();
   const auto lower = is_squared ? best.rms_error() : best.loss;
   const auto error = is_squared ? other.rms_error() : other.loss;
-  return lower && error && *error - kErrorShare * std::abs(*error) <= *lower;
+  return lower && error && *error - margins_detail::kNegligibleShare * std::abs(*error) <= *lower;
 }
 
 bool is_better(const ModelScore& a, const ModelScore& b) {

@@ -5,15 +5,15 @@
 
 #include <cstdint>
 
+#include "core/base/mistakes.hpp"
 #include "core/base/model_score.hpp"
 
 namespace signet {
 
 /// True if `error` shows real harm: it is over 1.5 times the `other` one, or NaN.
 bool is_much_higher(double error, double other);
-/// The same for classifiers, with their shares of mistakes. Two further mistakes among the
-/// `samples` do not count.
-bool has_many_more_mistakes(double share, double other, std::uint64_t samples);
+/// The same for classifiers, without the mistakes that chance explains.
+bool has_many_more_mistakes(const Mistakes& mistakes, const Mistakes& other);
 /// In a balanced accuracy, a mistake in the `rarest` class weighs as much as one among so many
 /// samples.
 std::uint64_t balanced_samples(std::uint64_t classes, std::uint64_t rarest);
@@ -36,8 +36,10 @@ bool is_clearly_more_accurate(double accuracy, double trivial, std::uint64_t sam
                               bool is_best_of_many);
 /// True if a lead exceeds two of its standard errors.
 bool is_clear_lead(double lead, double standard_error);
-/// True if `best` leads by at most 1 % of the error, or by two of the `samples` (0: unknown).
-bool is_lead_negligible(const ModelScore& best, const ModelScore& other, std::uint64_t samples);
+/// True if `best` leads by at most 1 % of the error. Not for classifiers.
+bool is_lead_negligible(const ModelScore& best, const ModelScore& other);
+/// The same for classifiers, whose lead is also negligible if chance explains it.
+bool has_hardly_more_mistakes(const Mistakes& mistakes, const Mistakes& best);
 
 /// Compares by accuracy, or else by loss. An evaluated model is better than one without a result.
 bool is_better(const ModelScore& a, const ModelScore& b);

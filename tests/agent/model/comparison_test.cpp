@@ -86,21 +86,26 @@ TEST_CASE("a board takes a model unless its error is over half higher", "[agent]
   CHECK(decision_on({samples, HUGE_VAL, HUGE_VAL}) == Decision::DeclineWorse);
 }
 
-TEST_CASE("a classifier may make two further mistakes", "[agent][decision]") {
-  CHECK(decision_on({100, 0.02, 0, 100}) == Decision::Take);
-  CHECK(decision_on({100, 0.03, 0, 100}) == Decision::DeclineWorse);
-  CHECK(decision_on({100, 0.07, 0.04, 100}) == Decision::Take);
-  CHECK(decision_on({100, 0.09, 0.04, 100}) == Decision::DeclineWorse);
+Decision decision_on(const Mistakes& mistakes, const Mistakes& old) {
+  return decision_on({.samples = 100, .mistakes = mistakes, .old_mistakes = old});
 }
 
-TEST_CASE("with balanced classes, the two mistakes are those of the rarest", "[agent][decision]") {
+TEST_CASE("a classifier may make two further mistakes", "[agent][decision]") {
+  const auto wrong = [](double count) { return Mistakes{.classes = {{100, count}}}; };
+  CHECK(decision_on(wrong(2), wrong(0)) == Decision::Take);
+  CHECK(decision_on(wrong(3), wrong(0)) == Decision::DeclineWorse);
+  CHECK(decision_on(wrong(7), wrong(4)) == Decision::Take);
+  CHECK(decision_on(wrong(9), wrong(4)) == Decision::DeclineWorse);
+}
+
+TEST_CASE("with balanced classes, each mistake has the weight of its class", "[agent][decision]") {
   const ModelCard card = card_of(LossKind::SoftmaxCrossEntropy);
   // The model answers 1 if v exceeds u. Of 5 samples of class 1, it misses `missed`.
-  const auto errors_with = [&](std::size_t missed) {
+  const auto errors_with = [&](std::size_t missed, std::size_t false_alarms = 0) {
     std::vector<float> values;
     std::vector<std::int32_t> labels;
     for (std::size_t i = 0; i < 100; ++i) {
-      values.insert(values.end(), {0, i < 5 && i >= missed ? 1.0F : -1.0F});
+      values.insert(values.end(), {0, i < 5 + false_alarms && i >= missed ? 1.0F : -1.0F});
       labels.push_back(i < 5 ? 1 : 0);
     }
     return errors_of(card, {1, 0, 0, 1, 0, 0}, Dataset({2}, values, labels, {}), {card, true});
@@ -108,8 +113,11 @@ TEST_CASE("with balanced classes, the two mistakes are those of the rarest", "[a
   const SampleErrors two = errors_with(2), three = errors_with(3);
   CHECK(two.score.accuracy.value_or(0) == Approx(0.98));
   CHECK(two.score.balanced_accuracy.value_or(0) == Approx(0.8));
-  CHECK(decision_on({100, two.mean(), 0.001, two.mistakes_among}) == Decision::Take);
-  CHECK(decision_on({100, three.mean(), 0.001, three.mistakes_among}) == Decision::DeclineWorse);
+  const Mistakes none = errors_with(0).mistakes;
+  CHECK(decision_on(two.mistakes, none) == Decision::Take);
+  CHECK(decision_on(three.mistakes, none) == Decision::DeclineWorse);
+  CHECK(decision_on(errors_with(0, 2).mistakes, none) == Decision::Take);
+  CHECK(decision_on(errors_with(0, 3).mistakes, none) == Decision::DeclineWorse);
 }
 
 TEST_CASE("without a comparison, a model needs half of the old one's samples",

@@ -10,16 +10,52 @@ ModelScore balanced(double accuracy, double mean_recall) {
   return {.accuracy = accuracy, .balanced_accuracy = mean_recall};
 }
 
-TEST_CASE("a lead of two samples or of a hundredth of the error is negligible", "[core][base]") {
-  CHECK(is_lead_negligible({1.0}, {138.0 / 140}, 140));
-  CHECK_FALSE(is_lead_negligible({1.0}, {137.0 / 140}, 140));
-  CHECK(is_lead_negligible({0.8940}, {0.8930}, 10'000));
-  CHECK_FALSE(is_lead_negligible({0.8941}, {0.8930}, 10'000));
-  CHECK(is_lead_negligible({{}, 0.991, 0.991}, {{}, 1, 1}, 10));
-  CHECK_FALSE(is_lead_negligible({{}, 0.989, 0.989}, {{}, 1, 1}, 10));
-  CHECK(is_lead_negligible({{}, 0.991 * 0.991, 0.8}, {{}, 1, 0.8}, 10));
-  CHECK_FALSE(is_lead_negligible({{}, 0.989 * 0.989, 0.8}, {{}, 1, 0.8}, 10));
-  CHECK_FALSE(is_lead_negligible({{}, 1}, {{}, NAN}, 10));
+Mistakes wrong_of(double samples, double wrong) {
+  return {.classes = {{samples, wrong}}};
+}
+
+/// Of 10,000 normal rows and four faults.
+Mistakes of_pump(double false_alarms, double missed, bool is_balanced) {
+  return {.classes = {{10'000, false_alarms}, {0, 0}, {4, missed}}, .is_balanced = is_balanced};
+}
+
+TEST_CASE("a lead by chance or of a hundredth of the error is negligible", "[core][base]") {
+  CHECK(has_hardly_more_mistakes(wrong_of(140, 2), wrong_of(140, 0)));
+  CHECK_FALSE(has_hardly_more_mistakes(wrong_of(140, 3), wrong_of(140, 0)));
+  CHECK(has_hardly_more_mistakes(wrong_of(10'000, 3029), wrong_of(10'000, 3000)));
+  CHECK_FALSE(has_hardly_more_mistakes(wrong_of(10'000, 3031), wrong_of(10'000, 3000)));
+  CHECK_FALSE(has_hardly_more_mistakes(of_pump(100, 0, true), of_pump(0, 0, true)));
+  CHECK(is_lead_negligible({{}, 0.991, 0.991}, {{}, 1, 1}));
+  CHECK_FALSE(is_lead_negligible({{}, 0.989, 0.989}, {{}, 1, 1}));
+  CHECK(is_lead_negligible({{}, 0.991 * 0.991, 0.8}, {{}, 1, 0.8}));
+  CHECK_FALSE(is_lead_negligible({{}, 0.989 * 0.989, 0.8}, {{}, 1, 0.8}));
+  CHECK_FALSE(is_lead_negligible({{}, 1}, {{}, NAN}));
+}
+
+TEST_CASE("one mistake in a thousand of each class and two more do no harm", "[core][base]") {
+  const bool is_balanced = GENERATE(false, true);
+  const auto does_harm = [&](double false_alarms, double missed) {
+    return has_many_more_mistakes(of_pump(false_alarms, missed, is_balanced),
+                                  of_pump(0, 0, is_balanced));
+  };
+  CHECK_FALSE(does_harm(12, 0));
+  CHECK(does_harm(13, 0));
+  CHECK_FALSE(does_harm(10, 2));
+  CHECK(does_harm(11, 2));
+  CHECK(does_harm(0, 3));
+}
+
+TEST_CASE("a fault that both models miss excuses no false alarms", "[core][base]") {
+  CHECK(has_many_more_mistakes(of_pump(1300, 1, true), of_pump(0, 1, true)));
+}
+
+TEST_CASE("many small classes share the two further mistakes", "[core][base]") {
+  const Mistakes none{std::vector<ClassMistakes>(50, {2, 0}), GENERATE(false, true)};
+  Mistakes some = none;
+  some.classes[7].wrong = some.classes[30].wrong = 1;
+  CHECK_FALSE(has_many_more_mistakes(some, none));
+  some.classes[0].wrong = 1;
+  CHECK(has_many_more_mistakes(some, none));
 }
 
 TEST_CASE("balanced accuracies decide if both results have one", "[core][base]") {
@@ -27,7 +63,6 @@ TEST_CASE("balanced accuracies decide if both results have one", "[core][base]")
   CHECK(is_better(finds, misses));
   CHECK_FALSE(is_better(finds, {0.98}));
   CHECK(is_slightly_worse(misses, finds));
-  CHECK_FALSE(is_lead_negligible(finds, misses, 1000));
   CHECK_FALSE(is_clearly_worse(finds, misses, 1000));
   CHECK(is_clearly_worse({0.9}, {0.98}, 1000));
 }

@@ -1,0 +1,129 @@
+// Gathers the evidence for choose_round(), and carries out its choice.
+#include <algorithm>
+
+#include "coordinator/results/run_results.hpp"
+#include "coordinator/round/attendance.hpp"
+#include "core/base/margins.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+namespace {
+
+/// See RoundEvidence::is_plain.
+bool is_plain_job(const Job& job) {
+  return !job.stop.patience && !job.privacy.enabled() && external_parameters(job.model) == 0 &&
+         job.model.loss != LossKind::Reconstruction;
+}
+
+/// `complete_round` is that of SavedQuality.
+void add_lost_boards(const RoundMachine& machine, std::uint64_t complete_round,
+                     RoundEvidence& evidence) {
+  evidence.all_kept_voting = true;
+  for (const auto& [name, board] : machine.roster().members()) {
+    if (board.voted_rounds == 0 || attendance_of(machine, name).took_part()) continue;
+    evidence.has_lost_a_board = true;
+    const std::uint64_t missed = machine.replica().next_round().value - board.voted_until.value;
+    if (complete_round == 0 || board.voted_rounds <= complete_round + missed)
+      evidence.all_kept_voting = false;
+  }
+}
+
+/// For results without counts by class, as those of external models are.
+Mistakes as_one_class(const ModelScore& score, std::uint64_t samples) {
+  const auto count = static_cast<double>(std::max<std::uint64_t>(samples, 1));
+  return {.classes = {{.samples = count, .wrong = count * score.mistakes().value_or(1)}}};
+}
+
+void add_margins(const Mistakes& last, const Mistakes& best, RoundEvidence& evidence) {
+  evidence.last_is_much_better = has_many_more_mistakes(best, last);
+  evidence.last_does_harm = has_many_more_mistakes(last, best);
+  evidence.lead_may_be_chance = has_hardly_more_mistakes(last, best);
+}
+
+void add_margins(const ModelScore& last, const ModelScore& best, RoundEvidence& evidence) {
+  evidence.last_is_much_better =
+      last.mean_error && is_much_higher(best.mean_error.value_or(0), *last.mean_error);
+  evidence.lead_may_be_chance = is_lead_negligible(best, last);
+}
+
+}  // namespace
+
+bool RunResults::boards_have_changed() const {
+  return best_.boards > 0 && best_.boards != last_.boards && last_.absent.empty();
+}
+
+RoundEvidence RunResults::evidence_against(const Quality& best) const {
+  const Job& job = machine_.job();
+  const Quality last = last_quality();
+  const bool knows_best = best_.round == best.round;
+  RoundEvidence evidence{
+      .needs_last = !may_offer_earlier_model(job),
+      .classifies = last.score.accuracy.has_value(),
+      .continues = machine_.continues(),
+      .is_plain = is_plain_job(job) && !machine_.continues() && !setup_.has_test_data,
+      .boards_have_changed = boards_have_changed(),
+      .last_lacks_a_board = !last_.absent.empty(),
+      .last_is_useful = current_score().known() && watch_.may_offer(last),
+      .best_is_useful = watch_.may_offer(best),
+      .only_last_knows_a_class = knows_best && !lost_classes(last_.classes, best_.classes).empty(),
+      .only_best_knows_a_class = !lost_classes(best_.classes, last_.classes).empty(),
+      .is_untested = last.is_untested(),
+      .best_is_start = machine_.is_start(RoundId{best.round}),
+      .last_beats_start = is_better(last.score, last.start),
+      .has_learned = watch_.has_learned()};
+  add_lost_boards(machine_, complete_round_, evidence);
+  const bool has_counts = knows_best && !best_.mistakes.empty() && !last_.mistakes.empty();
+  const bool is_balanced = job.training.balance_classes;
+  if (!evidence.classifies)
+    add_margins(last.score, best.score, evidence);
+  else if (has_counts)
+    add_margins(Mistakes{last_.mistakes, is_balanced}, Mistakes{best_.mistakes, is_balanced},
+                evidence);
+  else
+    add_margins(as_one_class(last.score, last.samples), as_one_class(best.score, last.samples),
+                evidence);
+  // Stretches that cannot show a lead over the trivial answer cannot show one between two rounds.
+  if (2 * best.by_board.unclear > best.by_board.judged) evidence.lead_may_be_chance = true;
+  return evidence;
+}
+
+void RunResults::choose_offer() {
+  if (!setup_.best || setup_.best->path == setup_.model_path) return;  // The last one is the best.
+  const KeptModel& best = *setup_.best;
+  // The coordinator may have been killed between the model's file and its evaluation.
+  if (best_quality_.round != best.round) {
+    best_quality_ = earlier_quality(last_quality(), best.round, best.score);
+    best_by_class_ = {};
+    actions_.emplace_back(KeepEvaluation{RoundId{best.round}});
+  } else {
+    add_adapted(machine_.kept_adapted(), best_quality_);
+  }
+  best_quality_.is_earlier = true;  // As the best of many, it needs a clearer lead to be useful.
+  const bool has_chosen = repeats_end() && chose_earlier_;
+  best_quality_.is_earlier = has_chosen ? *chose_earlier_ : !is_for_last_model(decide_round());
+  // A job that always offers its last model still names its best one.
+  prefers_last_ = !best_quality_.is_earlier && may_offer_earlier_model(machine_.job());
+  if (best_quality_.is_earlier) offer_best();
+}
+
+RoundReason RunResults::decide_round() {
+  const RoundReason reason = choose_round(evidence_against(best_quality_));
+  const std::string model = is_for_last_model(reason)
+                                ? "its last model"
+                                : "the model of round " + std::to_string(best_quality_.round);
+  actions_.emplace_back(
+      Note{NoteLevel::Info, "the run chooses " + model + ", because " + reason_text(reason)});
+  return reason;
+}
+
+void RunResults::offer_best() {
+  best_quality_ = with_data_warnings(watch_.completed(best_quality_));
+  const std::string partial = "The model is that of round " + std::to_string(best_quality_.round) +
+                              ", and later ones may be better, but the last evaluation lacked " +
+                              names_text(last_.absent) + ". Train again with all boards.";
+  if (!last_.absent.empty() && std::ranges::count(best_quality_.warnings, partial) == 0)
+    best_quality_.warnings.push_back(partial);
+  actions_.emplace_back(KeepEvaluation{RoundId{best_quality_.round}, true});
+}
+
+}  // namespace signet
