@@ -145,6 +145,7 @@ std::string await_boards(const Asked& asked, const std::string& id) {
 /// The run's warnings and slow boards, and its job's health if the coordinator still answers.
 std::string closing_lines(const Asked& asked, const RunResult& run) {
   std::string text;
+  if (run.weakest.recall) text += "its weakest class is " + weakest_text(run.weakest) + "\n";
   for (const std::string& line : run.warnings) text += "warning: " + line + "\n";
   for (const std::string& line : run.slow_boards) text += line + "\n";
   const auto coordinator = connect_to(asked);

@@ -26,6 +26,7 @@
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/names.hpp"
 #include "core/data/settings/media_words.hpp"
+#include "core/data/training_draws.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
@@ -233,11 +234,14 @@ void note_rare_class(const Dataset& data, Findings& findings) {
   const auto [rare, usual] =
       std::ranges::minmax_element(counts, {}, [](auto& c) { return c.second; });
   if (rare->second * kRareBelow >= usual->second) return;
+  const char* advice = is_very_rare(rare->second, usual->second)
+                           ? "the training draws them more often"
+                           : "if most boards have it, training.balance_classes = \"yes\" detects "
+                             "it more often, but gives more false alarms";
   findings.lines.push_back(
-      fmt::format("the class {} has only {}; with training.balance_classes = \"yes\", the model "
-                  "detects this class more often, but gives more false alarms",
+      fmt::format("the class {} has only {}; {}",
                   quoted_text(data.notes().classes.at(static_cast<std::size_t>(rare->first))),
-                  counted(rare->second, "sample")));
+                  counted(rare->second, "sample"), advice));
 }
 
 void note_time_shares(const TimeShares& time, const DataSpec& spec, Findings& findings) {

@@ -150,7 +150,9 @@ void evaluate_directly(const Job& job, const ReadyFleet& fleet, Trace& trace) {
   if (scorer.boards().empty()) return;
   QualityWatch watch(job);
   watch.add_evaluation(RoundId{trace.rounds}, scorer.quality());
+  const WeakestClass weakest = trace.quality.weakest;
   trace.quality = watch.quality();
+  trace.quality.weakest = weakest;
   trace.last = trace.quality.score;
   if (trace.quality.samples < kGroupMin * trace.quality.boards)
     trace.quality.warnings.push_back("The result is rough, because it comes from only " +

@@ -67,6 +67,12 @@ std::string score_text(const ModelScore& score, const std::vector<std::string>& 
   return "RMS error " + human_error(std::sqrt(*score.loss)) + unit;
 }
 
+std::string weakest_text(const WeakestClass& weakest) {
+  if (!weakest.recall) return "";
+  return fmt::format("'{}': recall {:.1f} %{}", weakest.name, 100 * *weakest.recall,
+                     weakest.on_trained_rows ? " (on trained rows)" : "");
+}
+
 std::string result_row(const Quality& q, const std::string& note) {
   if (q.is_untested())
     return table_row("test accuracy", "untested, because all held-out samples have one class");
@@ -110,6 +116,7 @@ std::string quality_rows(const Quality& q) {
       !q.score.accuracy && boards.better > 0 && boards.better < boards.judged)
     rows += table_row("better than trivial",
                       fmt::format("on {} of {} boards", boards.better, boards.judged));
+  if (q.weakest.recall) rows += table_row("weakest class", weakest_text(q.weakest));
   for (const RareClass& rare : q.rare_classes) rows += quality_rows_detail::rare_row(rare);
   return rows + warning_rows(q);
 }

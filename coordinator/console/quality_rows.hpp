@@ -17,6 +17,9 @@ std::string score_text(const ModelScore& score, const std::vector<std::string>& 
 /// Only the figure of that text, for columns.
 std::string score_figure(const ModelScore& score, const std::vector<std::string>& targets);
 
+/// Such as "'clog': recall 96.7 % (on trained rows)"; "" if no class was measured.
+std::string weakest_text(const WeakestClass& weakest);
+
 /// The result and who has measured it; `note` follows. Needs a result.
 std::string result_row(const Quality& quality, const std::string& note = "");
 inline constexpr const char* kNetworkAlone =

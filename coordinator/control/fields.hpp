@@ -9,6 +9,13 @@ namespace signet {
 // does not write.
 
 template <typename Answer, typename Visit>
+void each_weakest_field(Answer& a, Visit&& visit) {
+  visit.later("weakest_class", a.weakest.name);
+  visit.later("weakest_recall", a.weakest.recall);
+  visit.later("weakest_on_trained_rows", a.weakest.on_trained_rows);
+}
+
+template <typename Answer, typename Visit>
 void each_adapted_field(Answer& a, Visit&& visit) {
   visit.later("adapted_accuracy", a.adapted.accuracy);
   visit.later("adapted_loss", a.adapted.loss);
@@ -155,6 +162,7 @@ void each_quality_field(Answer& a, Visit&& visit) {
   visit.later("balanced_accuracy", a.score.balanced_accuracy);
   visit.later("trivial_balanced_accuracy", a.trivial.balanced_accuracy);
   visit.later("loss_has_risen", a.loss_has_risen);
+  each_weakest_field(a, visit);
 }
 
 template <typename Answer, typename Visit>

@@ -48,6 +48,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("continued", r.continued);
   visit.later("balanced_accuracy", r.score.balanced_accuracy);
   visit.later("trivial_balanced_accuracy", r.trivial.balanced_accuracy);
+  each_weakest_field(r, visit);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -173,6 +174,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.targets = status.quality.targets;
   run.verdict = to_string(verdict_of(status.quality));
   run.warnings = status.quality.warnings;
+  run.weakest = status.quality.weakest;
   run.slow_boards = status.slow_boards;
   run.withheld = status.withheld;
   run.good = is_good_run(status);

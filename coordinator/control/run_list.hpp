@@ -57,6 +57,7 @@ struct RunResult {
   std::string result_model = {};                    ///< see result_model()
   bool is_untested = false, is_of_network = false;  ///< see Quality
   std::string continued = {};                       ///< see StatusAnswer
+  WeakestClass weakest = {};
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};

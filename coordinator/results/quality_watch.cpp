@@ -5,7 +5,6 @@
 #include <numeric>
 #include <utility>
 
-#include "coordinator/control/words.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
 #include "core/model/spec.hpp"
@@ -18,8 +17,6 @@ namespace {
 // rounds; that of a classifier must also have risen by a fixed amount, because it can be near zero.
 constexpr std::size_t kRoundsCompared = 10;
 constexpr double kRiseFactor = 1.5, kRiseOfClassifier = 0.1;
-// A rare class is mostly missed below this recall, if it has enough samples to tell.
-constexpr double kRecallLow = 0.5;
 
 double mean(const auto& losses) {
   return std::accumulate(losses.begin(), losses.end(), 0.0) / static_cast<double>(losses.size());
@@ -152,14 +149,6 @@ Quality QualityWatch::with_warnings(Quality quality) const {
         "The model is worse than before training: the training loss rose from " +
         short_number(*first) + " to " + short_number(losses_.back()) +
         ". Train again with a lower learning rate, and check the data of the boards.");
-  const auto missed = std::ranges::find_if(quality.rare_classes, [](const RareClass& rare) {
-    return rare.recall < kRecallLow && rare.samples >= kGroupMin;
-  });
-  if (!balanced_ && missed != quality.rare_classes.end())
-    quality.warnings.push_back("The model finds only " + percent_text(missed->recall) +
-                               " of the samples of the rare class '" + missed->name +
-                               "'. To find more of them, at the cost of more false alarms, set "
-                               "training.balance_classes = \"yes\".");
   return quality;
 }
 

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "coordinator/results/class_findings.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
 #include "core/base/margins.hpp"
@@ -345,12 +346,13 @@ std::vector<std::string> RunResults::data_warnings() const {
   return texts;
 }
 
-Quality RunResults::with_data_warnings(Quality quality) const {
+Quality RunResults::with_findings(Quality quality, const Coverage& model) const {
   if (!machine_.begun()) return quality;
-  // Warnings from before a restart may have them already.
-  for (std::string& text : data_warnings())
-    if (std::ranges::count(quality.warnings, text) == 0)
-      quality.warnings.push_back(std::move(text));
+  // Without held-out samples there is no result, but the boards have measured the final recall.
+  const std::uint64_t round =
+      quality.score.known() ? quality.round : machine_.replica().next_round().value;
+  if (model.round == round) add_class_findings(machine_.job(), model, quality);
+  for (std::string& text : data_warnings()) add_warning_once(std::move(text), quality);
   return quality;
 }
 
@@ -361,7 +363,7 @@ ModelScore RunResults::current_score() const {
 Quality RunResults::current_quality() const {
   if (best_quality_.is_earlier) return best_quality_;
   const RoundId round = machine_.replica().next_round();
-  const Quality quality = with_data_warnings(watch_.quality_after(round));
+  const Quality quality = with_findings(watch_.quality_after(round), last_);
   return machine_.held_out_round() == round ? with_boards(quality) : quality;
 }
 

@@ -136,7 +136,7 @@ class RunResults {
   void choose_offer();
   RoundReason decide_round();
   void offer_best();
-  Quality last_quality() const { return with_boards(with_data_warnings(watch_.quality())); }
+  Quality last_quality() const { return with_boards(with_findings(watch_.quality(), last_)); }
   void test_start();
   void test(TestModel::Reason reason, ExportedModel model);
   void write(ExportedModel model);
@@ -146,7 +146,8 @@ class RunResults {
   std::optional<ExportedModel> final_model();
   StoredEnding final_ending() const;
   Quality with_boards(Quality quality) const;
-  Quality with_data_warnings(Quality quality) const;
+  /// Adds what the model finds, and the warnings about the data.
+  Quality with_findings(Quality quality, const Coverage& model) const;
   std::vector<std::string> data_warnings() const;
 
   const RoundMachine& machine_;

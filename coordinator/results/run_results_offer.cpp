@@ -117,12 +117,11 @@ RoundReason RunResults::decide_round() {
 }
 
 void RunResults::offer_best() {
-  best_quality_ = with_data_warnings(watch_.completed(best_quality_));
+  best_quality_ = with_findings(watch_.completed(best_quality_), best_);
   const std::string partial = "The model is that of round " + std::to_string(best_quality_.round) +
                               ", and later ones may be better, but the last evaluation lacked " +
                               names_text(last_.absent) + ". Train again with all boards.";
-  if (!last_.absent.empty() && std::ranges::count(best_quality_.warnings, partial) == 0)
-    best_quality_.warnings.push_back(partial);
+  if (!last_.absent.empty()) add_warning_once(partial, best_quality_);
   actions_.emplace_back(KeepEvaluation{RoundId{best_quality_.round}, true});
 }
 

@@ -15,8 +15,6 @@ namespace signet {
 
 namespace {
 
-// A lower recall may vanish by chance.
-constexpr double kKnownRecall = 0.25;
 // The recall includes trained rows, so that of an overfitted model is far higher than that of a
 // better one.
 constexpr double kRecallMin = 0.1, kShareOfEarlierMin = 0.25;

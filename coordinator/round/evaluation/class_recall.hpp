@@ -10,6 +10,9 @@
 
 namespace signet {
 
+/// A model knows a class from this recall on. A lower one may vanish by chance.
+inline constexpr double kKnownRecall = 0.25;
+
 struct ClassRecall {
   std::string name;
   std::optional<double> recall = {};     ///< none: it was measured on fewer than kGroupMin samples

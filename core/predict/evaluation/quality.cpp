@@ -31,6 +31,10 @@ std::string words_for(const TrivialRule& rule, const Dataset& data) {
 
 }  // namespace quality_detail
 
+void add_warning_once(std::string text, Quality& quality) {
+  if (std::ranges::count(quality.warnings, text) == 0) quality.warnings.push_back(std::move(text));
+}
+
 Quality earlier_quality(const Quality& last, std::uint64_t round, const ModelScore& score) {
   Quality quality;
   quality.round = round;

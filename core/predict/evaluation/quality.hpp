@@ -48,6 +48,13 @@ struct RareClass {
   std::optional<double> precision;  ///< none if it was never predicted, or if that is not known
 };
 
+/// The class that a model finds least often.
+struct WeakestClass {
+  std::string name = {};
+  std::optional<double> recall = {};  ///< none: no class was measured
+  bool on_trained_rows = false;       ///< too few of its samples were held out
+};
+
 /// The verdicts of the boards, each against its own trivial answer.
 struct BoardVerdicts {
   std::uint64_t judged = 0;   ///< boards whose trivial answer has an error
@@ -84,10 +91,14 @@ struct Quality {
   bool is_of_network = false;  ///< `predict` may blend these forecasts with the trivial answer
   std::vector<std::string> untested_classes;  ///< the first ten without held-out samples
   bool loss_has_risen = false;  ///< the training loss is well above that of the first round
+  WeakestClass weakest;
 
   /// True if a model that always gives the same answer would be perfect on the held-out samples.
   bool is_untested() const { return boards > 0 && classes == 1; }
 };
+
+/// A result from before a restart may have the warning already.
+void add_warning_once(std::string text, Quality& quality);
 
 /// The result of an earlier model of the same run, of which only the score is known.
 Quality earlier_quality(const Quality& last, std::uint64_t round, const ModelScore& score);

@@ -11,7 +11,13 @@ export function scoreOf<Prefix extends string>(figures: Score<NoInfer<Prefix>>, 
 
 export type Verdict = "" | "better" | "finds_rare_classes" | "hardly_better" | "no_better";
 
-export interface Quality extends Score, Score<"trivial_">, Score<"worst_">, Score<"start_">, Score<"adapted_"> {
+export interface Weakest {
+  weakest_class: string;
+  weakest_recall: number | null;
+  weakest_on_trained_rows: boolean;
+}
+
+export interface Quality extends Weakest, Score, Score<"trivial_">, Score<"worst_">, Score<"start_">, Score<"adapted_"> {
   adapted_boards: number;
   evaluated_round: number;
   evaluated_boards: number;
@@ -151,7 +157,7 @@ export interface Board {
 }
 
 /** An entry of `signet runs --json`; the last three keys only come for a single run. */
-export interface RunResult extends Score, Score<"trivial_">, Score<"worst_"> {
+export interface RunResult extends Weakest, Score, Score<"trivial_">, Score<"worst_"> {
   id: string;
   job: string;
   state: string;

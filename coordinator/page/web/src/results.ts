@@ -2,7 +2,7 @@
 import { isOver, scoreOf, type ClassResult, type Run, type Score, type Status } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
-import { capital, count, figure, fileName, measured, number, percent, result, signet } from "./words.js";
+import { capital, count, figure, fileName, measured, number, percent, result, signet, weakestClass } from "./words.js";
 
 const classesListed = 20;
 
@@ -35,6 +35,7 @@ function showQuality(run: Run, boards: Standing[]): void {
   add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
   add("Starting model", scoreOf(q, "start_"));
   if (q.worst_board !== "") facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets)}`]);
+  if (q.weakest_recall !== null) facts.push(["Weakest class", weakestClass(q)]);
   for (const { name, samples, recall, precision } of q.rare_classes) {
     const right = precision === null ? "" : `, precision ${percent(precision)}`;
     facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);

@@ -1,5 +1,5 @@
 // Figures and states in words.
-import type { Run, Score } from "./data.js";
+import type { Run, Score, Weakest } from "./data.js";
 
 /** How a state looks: the name of a class in page.css. */
 export type Mood = "good" | "wait" | "bad" | "off";
@@ -135,4 +135,9 @@ export function count(n: number, thing: string): string {
 
 export function fileName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
+}
+
+/** As weakest_text() of the coordinator. */
+export function weakestClass(of: Weakest): string {
+  return `'${of.weakest_class}': recall ${percent(of.weakest_recall, 1)}${of.weakest_on_trained_rows ? " (on trained rows)" : ""}`;
 }
