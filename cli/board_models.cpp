@@ -37,6 +37,7 @@ std::string state_text(const ModelAnswer& model) {
     case ModelState::OlderAgent: return "older agent";
     case ModelState::OtherData: return "has other data";
     case ModelState::NoFiles: return "saves no models";
+    case ModelState::HeldBack: return "run " + model.offered + " is held back";
     case ModelState::Current:
     case ModelState::Unchecked:
     case ModelState::Private: break;
@@ -120,6 +121,7 @@ std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::
       {ModelState::Declined, "declined by"},
       {ModelState::Failed, "not yet taken by"},
       {ModelState::Pending, "still offered to"},
+      {ModelState::HeldBack, "held back from"},
       {ModelState::Private, "received by"},
       {ModelState::OlderAgent, "not offered to the older agents of"}};
   std::map<std::string, std::vector<std::string>> names;

@@ -208,6 +208,8 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     return save_by([&] { return save(*store_, *agent); });
   if (const auto* counts = std::get_if<SaveVoteCounts>(&action))
     return save_by([&] { return save(*store_, *counts); });
+  if (const auto* marks = std::get_if<SaveMarks>(&action))
+    return save_by([&] { return save(*store_, *marks); });
   if (const auto* normalisation = std::get_if<SaveNormalisation>(&action))
     return save_by([&] { return save(*store_, *normalisation); });
   if (const auto* distribution = std::get_if<SaveDistribution>(&action)) {

@@ -26,15 +26,13 @@ namespace {
 FinishedRun finished_run(const Job& job, std::uint64_t number, std::int64_t time,
                          const RunFolders& folders) {
   const RoundSpec& round = job.round;
-  return {number,
-          time,
-          {},
-          round.offer_needs_all,
-          round.withhold_days,
-          round.retrain_share ? round.quorum : round.agents,
-          false,
-          settings_digest(folders, number),
-          false};
+  return {.number = number,
+          .time = time,
+          .needs_all = round.offer_needs_all,
+          .withhold_days = round.withhold_days,
+          .boards_min = round.retrain_share ? round.quorum : round.agents,
+          .settings = settings_digest(folders, number),
+          .is_useful = false};
 }
 
 /// Leaves out boards that were revoked or renamed since. Fails like parse_job().
@@ -54,9 +52,15 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
     const bool is_in = run.participants.contains(agent.name);
     if (!models.knows(agent.name) || (!is_in && agent.attendance.took_part())) continue;
     // A forecast falls back on the trivial answer by itself.
-    attendance.boards[agent.name] = {agent.attendance, agent.odd,
-                                     agent.loses_to_trivial && !run.status.quality.is_of_network,
-                                     agent.samples, agent.slow_rows > 0};
+    attendance.boards[agent.name] = {
+        .attendance = agent.attendance,
+        .odd = agent.odd,
+        .loses_to_trivial = agent.loses_to_trivial && !run.status.quality.is_of_network,
+        .samples = agent.samples,
+        .has_slow_rows = agent.slow_rows > 0};
+    // In a classifier, far values may be the very fault that the board needs the model for.
+    if (agent.outvoted && !has_accuracy(job->model.loss))
+      attendance.held_back.push_back(agent.name);
     if (is_in && run.status.round > 0 && agent.attendance.absence != Absence::Off)
       attendance.joined.insert(agent.name);
   }
@@ -96,8 +100,7 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
   auto offer = offer_of(*run, folders.offered_file(number));
   if (!offer) return offer.error();
   offer->automatic = true;
-  for (const auto& [name, board] : attendance->boards)
-    if (board.odd) offer->odd_boards.push_back(name);
+  offer->odd_boards = attendance->held_back;
   log_info("offering the model of run {} to all boards", number);
   return models.offer(*std::move(offer), *attendance);
 }

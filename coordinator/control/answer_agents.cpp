@@ -74,12 +74,12 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.misfit = m.misfit;  // our own text, whose names are quoted and limited
   if (m.abstaining) conduct.abstention = answer.last_abstention;
   conduct.failure = cleaned(m.last_failure);
-  conduct.outlying = m.outlying;
+  conduct.outlying = m.marks.outlying;
   conduct.is_far = is_far(m, machine);
   conduct.shares_key = m.returns.is_shared(now);
   conduct.shares_name = Admission::shares_name(m, now);
   if (m.live) conduct.fetched = m.fetched;
-  conduct.update_port = m.one_connection ? 0 : machine.update_port();
+  conduct.update_port = m.abilities.one_connection ? 0 : machine.update_port();
   return conduct;
 }
 
@@ -116,7 +116,8 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (for_saving) conduct.quiet_from = m.quiet_from.value;
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = conduct.state;
-  answer.odd = !m.outlying.empty() || conduct.is_far;
+  answer.odd = !m.marks.outlying.empty() || conduct.is_far;
+  answer.outvoted = m.marks.outvoted;
   if (machine.rounds_over()) answer.attendance = attendance_of(machine, m.name);
   answer.dropped_out = m.known && !answer.attendance.took_part();
   if (m.votes == 0 && machine.awaited_boards().is_foreign(m.name) &&

@@ -163,6 +163,7 @@ struct AgentAnswer {
   bool dropped_out = false;             ///< it has joined the run, but has not taken part
   Attendance attendance = {};           ///< after the last round
   std::uint64_t slow_rows = 0;  ///< left out, because they are further apart than data.row_interval
+  bool outvoted = false;        ///< its data are odd, and a majority of the boards shows that
 
   /// For tables, which have one column for the state and a revoked key.
   const char* shown_state() const {
@@ -180,6 +181,7 @@ struct BoardResult {
   bool odd = false, dropped_out = false, loses_to_trivial = false;
   Attendance attendance = {};
   std::uint64_t slow_rows = 0;
+  bool outvoted = false;
 };
 
 /// Agents sorted by name.

@@ -49,9 +49,9 @@ class Search {
       add(Problem::NotInModel, board, "", false);
     const Connection* connection = connection_of(board);
     if (connection == nullptr) return add(Problem::Absent, board);
-    if (!member.attendance.took_part())
-      look_at_absence(board, member);
-    else if (member.odd)
+    if (!member.attendance.took_part()) look_at_absence(board, member);
+    const bool was_odd = member.odd && member.attendance.took_part();
+    if (was_odd || facts_.deployments.held_back(name_, board) != nullptr)
       add(Problem::OddData, board);
     if (member.has_slow_rows) add(Problem::SlowRows, board);
     if (connection->returns.is_shared(facts_.now)) add(Problem::SharedKey, board);

@@ -227,6 +227,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   visit.later("holdout_mean_error", a.holdout.mean_error);
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
+  visit.later("outvoted", a.outvoted);
   visit.later("dropped_out", a.dropped_out);
   visit.later("absence", a.attendance.absence);
   visit.later("absence_detail", a.attendance.detail);
@@ -245,6 +246,7 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit.later("mean_error", a.score.mean_error);
   each_adapted_field(a, visit);
   visit.later("odd", a.odd);
+  visit.later("outvoted", a.outvoted);
   visit.later("dropped_out", a.dropped_out);
   visit.later("absence", a.attendance.absence);
   visit.later("absence_detail", a.attendance.detail);

@@ -106,6 +106,12 @@ void set_unanswered(ModelSupport support, ModelAnswer& answer) {
   }
 }
 
+void set_held_back(const SavedOffer& offer, ModelAnswer& answer) {
+  answer.state = ModelState::HeldBack;
+  answer.offered = offer.offer.run_name;
+  answer.reason = "its data were far from those of most boards, so it keeps its model";
+}
+
 }  // namespace model_answers_detail
 
 BoardModelsAnswer answer_models(const Deployments& deployments, const std::string& board) {
@@ -135,6 +141,8 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
     if (answered && model->unfit && (of_job == nullptr || !of_job->boards.contains(board)))
       one.state = ModelState::OtherData;
   }
+  for (auto& [job, model] : jobs)
+    if (const SavedOffer* offer = deployments.held_back(job, board)) set_held_back(*offer, model);
   // Such an agent may have models of jobs that are not known here.
   if (jobs.empty() && known.support != ModelSupport::Offers)
     set_unanswered(known.support, jobs[""]);

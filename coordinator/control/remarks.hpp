@@ -66,7 +66,7 @@ struct Conduct {
   std::string misfit;        ///< why its data were refused
   std::string abstention;    ///< reason of its last answer, if that was an abstention; otherwise ""
   std::string failure;       ///< error with which it left
-  std::string outlying;      ///< see Member::outlying
+  std::string outlying;      ///< see Member::Marks
   bool is_far = false;       ///< see HoldoutResult::far_boards
   bool shares_key = false;   ///< another board uses the same key
   bool shares_name = false;  ///< another board wants to join under the same name

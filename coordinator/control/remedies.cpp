@@ -91,6 +91,25 @@ Words of_paused(const Affected& affected, const JobRecord& job, const std::strin
   return words;
 }
 
+Words of_odd_data(const Affected& affected, const std::string& job,
+                  const Deployments& deployments) {
+  std::vector<std::string> held = affected.boards;
+  std::erase_if(held,
+                [&](const auto& board) { return deployments.held_back(job, board) == nullptr; });
+  const std::string names = names_text(affected.boards, kBoardsNamed);
+  Words words{.cause = "odd data: " + names,
+              .remedy = "Check the sensors and units of " + names + ". ",
+              .command = "signet agents"};
+  if (!held.empty()) {
+    const std::string from =
+        held == affected.boards ? "" : " from " + names_text(held, kBoardsNamed);
+    words.cause += " (new models are held back" + from + ")";
+    words.remedy += "If they are right, deploy the run to offer its model anyway. ";
+  }
+  words.remedy += "This shows what differs";
+  return words;
+}
+
 Words of_boards(Problem kind, const Affected& affected, const std::string& name,
                 const Deployments& deployments) {
   const JobRecord& job = *deployments.job(name);
@@ -125,12 +144,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
               "Keep " + names + " on during the runs, or move " + timer + "."};
     case Problem::NotInLastRun: return {"not in the last run: " + names};
     case Problem::NotInModel: return {"the model lacks " + names};
-    case Problem::OddData:
-      return {"odd data: " + names + " (new models are held back)",
-              "Check the sensors and units of " + names +
-                  ". If they are right, deploy the run to offer its model anyway. This shows what "
-                  "differs",
-              "signet agents"};
+    case Problem::OddData: return of_odd_data(affected, name, deployments);
     case Problem::SlowRows:
       return {"slower rows are left out: " + names,
               "Add data.interval to the job, with the value of its data.row_interval."};

@@ -106,8 +106,18 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   for (const AgentAnswer& a : agents) {
     if (a.samples == 0 && a.remark.empty() && !a.dropped_out && a.attendance.detail.empty())
       continue;
-    boards.push_back({a.name, a.samples, a.holdout_samples, a.holdout, a.remark, a.adapted, a.odd,
-                      a.dropped_out, a.loses_to_trivial, a.attendance, a.slow_rows});
+    boards.push_back({.name = a.name,
+                      .samples = a.samples,
+                      .holdout_samples = a.holdout_samples,
+                      .score = a.holdout,
+                      .remark = a.remark,
+                      .adapted = a.adapted,
+                      .odd = a.odd,
+                      .dropped_out = a.dropped_out,
+                      .loses_to_trivial = a.loses_to_trivial,
+                      .attendance = a.attendance,
+                      .slow_rows = a.slow_rows,
+                      .outvoted = a.outvoted});
   }
   return boards;
 }
@@ -139,6 +149,7 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
     agent.adapted = board->adapted;
     agent.loses_to_trivial = board->loses_to_trivial;
     agent.odd = agent.odd || board->odd;
+    agent.outvoted = agent.outvoted || board->outvoted;
   }
 }
 

@@ -87,10 +87,11 @@ enum class ModelState {
   Private,     ///< it has received the offer, and does not say which model it uses
   OlderAgent,  ///< its agent knows no offers
   NoFiles,     ///< its agent saves no models
+  HeldBack,    ///< it does not get the newest offer, because its data are odd
 };
 inline constexpr std::array kModelStateWords{
-    "",           "current", "unchecked", "pending",     "declined",
-    "other_data", "failed",  "private",   "older_agent", "no_files"};
+    "",       "current", "unchecked",   "pending",  "declined", "other_data",
+    "failed", "private", "older_agent", "no_files", "held_back"};
 
 /// What a job or a board needs attention for, the worst first; remedies.cpp has the words.
 enum class Problem {

@@ -142,6 +142,8 @@ bool Training::perform(CoordinatorAction& action) {
     return saved(save(parts_.store, *holdout));
   } else if (auto* counts = std::get_if<SaveVoteCounts>(&action)) {
     return saved(save(parts_.store, *counts));
+  } else if (auto* marks = std::get_if<SaveMarks>(&action)) {
+    return saved(save(parts_.store, *marks));
   } else if (auto* tensors = std::get_if<SaveTensors>(&action)) {
     return saved(save(parts_.store, *tensors));
   } else if (auto* report = std::get_if<Report>(&action)) {

@@ -57,6 +57,13 @@ bool is_only_of(const ClassRecall& known, const std::vector<std::string>& boards
          });
 }
 
+/// `model` is the one that the board uses for the offer's job.
+bool is_held_back(const SavedOffer& offer, const std::string& board, const BoardModel& model) {
+  const bool has_other_model =
+      model.run != RunId{} && model.run != offer.offer.run && !model.unchecked;
+  return has_other_model && std::ranges::count(offer.odd_boards, board) > 0;
+}
+
 }  // namespace deployments_detail
 
 std::vector<std::string> JobRecord::lacking_boards() const {
@@ -235,17 +242,26 @@ std::vector<std::string> Deployments::boards_ahead(const std::string& job) const
 }
 
 bool Deployments::applies(const SavedOffer& offer, const std::string& board) const {
-  const bool is_odd = std::ranges::count(offer.odd_boards, board) > 0;
   const auto stays = [&](const BoardModel& model) {
     if (model.job != offer.offer.job) return false;
-    if (is_odd && model.run != RunId{} && model.run != offer.offer.run && !model.unchecked)
-      return true;
+    if (deployments_detail::is_held_back(offer, board, model)) return true;
     return model.offer > offer.offer.id &&
            (model.run != RunId{} || model.outcome == OfferOutcome::Private);
   };
   const auto known = record_.boards.find(board);
   return offer.is_for(board) &&
          (known == record_.boards.end() || std::ranges::none_of(known->second.models, stays));
+}
+
+const SavedOffer* Deployments::held_back(const std::string& job, const std::string& board) const {
+  const SavedOffer* newest = nullptr;
+  for (const SavedOffer& one : record_.offers)
+    if (one.offer.job == job && one.is_for(board)) newest = &one;
+  const auto known = record_.boards.find(board);
+  if (newest == nullptr || known == record_.boards.end()) return nullptr;
+  for (const BoardModel& model : known->second.models)
+    if (model.job == job && deployments_detail::is_held_back(*newest, board, model)) return newest;
+  return nullptr;
 }
 
 const SavedOffer* Deployments::find(std::uint64_t id) const {

@@ -25,8 +25,8 @@ struct SavedOffer {
   std::string job_text = {};             ///< canonical_text()
   std::vector<std::string> boards = {};  ///< empty: all, also those that join later
   bool automatic = false;                ///< made at the end of its run, not by `signet deploy`
-  /// Those with odd data in its run. They would adapt and compare the model on those data, so they
-  /// get it only if they have no other.
+  /// Those that were outvoted for odd data in its run. They would adapt and compare the model on
+  /// those data, so they get it only if they have no other.
   std::vector<std::string> odd_boards = {};
 
   bool is_for(const std::string& board) const;
@@ -124,6 +124,7 @@ struct RunAttendance {
   std::map<std::string, BoardInRun> boards = {};  ///< others were off
   /// Those whose data it has accepted, and that were not off.
   std::set<std::string> joined = {};
+  std::vector<std::string> held_back = {};  ///< for SavedOffer::odd_boards
 };
 
 /// All that has to be saved.
@@ -185,6 +186,8 @@ class Deployments {
   /// board has considered. The later one may have been deleted, or be missing from a restored
   /// backup.
   bool applies(const SavedOffer& offer, const std::string& board) const;
+  /// The job's newest offer for this board, if it is held back for odd data; otherwise null.
+  const SavedOffer* held_back(const std::string& job, const std::string& board) const;
   /// Null if there is none.
   const SavedOffer* find(std::uint64_t id) const;
   /// The newest offer of each job for this board, by the names of the jobs.

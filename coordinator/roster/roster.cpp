@@ -40,8 +40,8 @@ Result<Member*> Roster::join(const PeerId& peer, const std::string& name, Instan
     member.id = AgentId{next_id_++};
   }
   if (member.peer != peer) {  // whoever asked for the name before has it now, or is gone
-    member.claimed.reset();
-    member.contested = false;
+    member.rival.claimed.reset();
+    member.rival.contested = false;
   }
   forget_peer(member);
   member.peer = peer;

@@ -47,25 +47,46 @@ struct Member : Voter {
   Instant last_heard{};
   std::optional<Instant> last_check;  ///< time of the last check whether it is still connected
 
-  // Only changed by Roster, which counts them:
-  bool live = false;            ///< a message has come within the silence limit
-  bool ready = false;           ///< its data are loaded and suit the run
-  bool known = false;           ///< it has been ready, possibly before a restart
-  bool awaited = false;         ///< the open round waits for it until the deadline
-  bool answered = false;        ///< has voted or abstained in the open round
-  bool voted = false;           ///< has voted in the open round
-  bool paused = false;          ///< has answered with a pause, and may still vote in the open round
-  bool lost = false;            ///< not live because it fell silent, not because it left
-  bool proven = false;          ///< its key has proven its identity
-  bool disconnected = false;    ///< the connection of `peer` is closed; it may reconnect
-  bool one_connection = false;  ///< wants updates over the connection of `peer`
-  bool sends_tensors = false;   ///< knows the message Tensors
-  bool carries = false;         ///< knows votes with a carry
+  // Its presence. Only Roster changes these flags, because it counts them.
+  bool live = false;          ///< a message has come within the silence limit
+  bool ready = false;         ///< its data are loaded and suit the run
+  bool known = false;         ///< it has been ready, possibly before a restart
+  bool lost = false;          ///< not live because it fell silent, not because it left
+  bool disconnected = false;  ///< the connection of `peer` is closed; it may reconnect
+
+  // The open round. The same holds for these.
+  bool awaited = false;   ///< the round waits for it until the deadline
+  bool answered = false;  ///< has voted or abstained
+  bool voted = false;
+  bool paused = false;  ///< has answered with a pause, and may still vote
+
+  /// What its agent has said in its hello.
+  struct Abilities {
+    bool one_connection = false;  ///< wants updates over the connection of `peer`
+    bool sends_tensors = false;   ///< knows the message Tensors
+    bool carries = false;         ///< knows votes with a carry
+  };
+  Abilities abilities;
+
+  // Its identity:
+  bool proven = false;  ///< by its key
   KeyReturns returns = {};
-  // Others that want to join under this name, while it is taken:
-  std::optional<Instant> claimed;  ///< time of the first request
-  Instant last_claim{};            ///< time of the last request
-  bool contested = false;          ///< this agent has shown itself long after the first request
+  /// Another agent that wants to join under this name, while it is taken.
+  struct Rival {
+    std::optional<Instant> claimed;  ///< time of the first request
+    Instant last_claim{};            ///< time of the last request
+    bool contested = false;          ///< this agent has shown itself long after the first request
+  };
+  Rival rival;
+
+  /// What the run could not find out again after a restart; see member_marks.hpp.
+  struct Marks {
+    std::string outlying = {};  ///< how its data differed from the others' when the run began
+    bool outvoted = false;      ///< those others were a majority
+
+    bool operator==(const Marks&) const = default;
+  };
+  Marks marks;
 
   // Whole run:
   double response_s = 0;      ///< smoothed time from the opening of a round to the answer
@@ -95,7 +116,6 @@ struct Member : Voter {
   std::string last_failure;     ///< error with which it left, if it could not continue
   bool declined = false;        ///< the job does not fit it, and it waits for another
   std::string misfit;           ///< why its data were last refused: "has other columns: ..."
-  std::string outlying;         ///< how its data differed from the others' when the run began
   /// Its last evaluation of a model, on its held-out samples.
   struct Judged {
     RoundId round;

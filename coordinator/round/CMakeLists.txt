@@ -1,5 +1,6 @@
 add_library(signet_round STATIC
-  agent_notes.cpp attendance.cpp catch_up_server.cpp file_server.cpp round_machine.cpp round_machine_joining.cpp
+  agent_notes.cpp attendance.cpp catch_up_server.cpp file_server.cpp member_marks.cpp
+  round_machine.cpp round_machine_joining.cpp
   round_machine_rounds.cpp round_machine_status.cpp round_machine_votes.cpp run_context.cpp run_end.cpp
   tensor_merger.cpp vote_counts.cpp
   admission/admission.cpp admission/agents_job.cpp admission/awaited_boards.cpp admission/data_comparison.cpp

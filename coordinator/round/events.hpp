@@ -177,6 +177,10 @@ struct SaveHoldout {
 struct SaveVoteCounts {
   Bytes state;
 };
+/// See member_marks.hpp.
+struct SaveMarks {
+  Bytes state;
+};
 struct SaveTensors {
   SharedTensors tensors;
 };
@@ -189,7 +193,7 @@ struct FinishRun {
 using CoordinatorAction =
     std::variant<SendTo, Publish, SaveAgent, RenameSavedAgent, SaveNormalisation, SaveDistribution,
                  SaveRound, SaveSnapshot, Evaluate, BoardsJudged, SaveHoldout, SaveVoteCounts,
-                 SaveTensors, Report, Note, FinishRun>;
+                 SaveMarks, SaveTensors, Report, Note, FinishRun>;
 using CoordinatorActions = std::vector<CoordinatorAction>;
 
 }  // namespace signet

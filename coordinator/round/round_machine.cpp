@@ -4,6 +4,7 @@
 #include <cstring>
 #include <utility>
 
+#include "coordinator/round/member_marks.hpp"
 #include "coordinator/round/vote_counts.hpp"
 #include "core/base/text.hpp"
 #include "core/model/network.hpp"
@@ -36,6 +37,10 @@ Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string 
       restore_vote_counts(vote_counts, machine->replica_.next_round(), machine->roster_);
   if (!first) return first.error();
   machine->counted_from_ = *first;
+  // Before its first round, a run looks at the boards anew.
+  if (machine->begun())
+    if (auto restored = restore_marks(machine->saved_marks_, machine->roster_); !restored)
+      return restored.error();
   return machine;
 }
 
@@ -53,6 +58,7 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       privacy_(privacy_plan(job_)),
       rule_(make_vote_rule(job_, replica_.signs_count(), state.tensors)),
       data_(job_),
+      saved_marks_(std::move(state.marks)),
       admission_(context(), std::move(job_text), std::move(state.unequal_job_text), update_port,
                  {state.expected, now + job_.round.rejoin}),
       evaluations_(context(), state.best, state.boards_decide, state.continues),
@@ -243,7 +249,7 @@ void RoundMachine::finish() {
 void RoundMachine::publish(const Message& message) {
   std::vector<PeerId> peers;
   for (const Member* member : roster_.participants())
-    if (member->live && member->ready && member->one_connection && !member->disconnected)
+    if (member->live && member->ready && member->abilities.one_connection && !member->disconnected)
       peers.push_back(member->peer);
   out_.add(Publish{encode(message), std::move(peers)});
 }
@@ -252,6 +258,11 @@ void RoundMachine::publish(const Message& message) {
 bool RoundMachine::is_snapshot_due(RoundId next_round) const {
   return next_round.value % std::max<std::uint64_t>(1, job_.state.snapshot_every) == 0 &&
          next_round.value < job_.stop.rounds;
+}
+
+void RoundMachine::save_marks() {
+  const Bytes before = std::exchange(saved_marks_, pack_marks(roster_));
+  if (before != saved_marks_) out_.add(SaveMarks{saved_marks_});
 }
 
 void RoundMachine::save_last_snapshot() {

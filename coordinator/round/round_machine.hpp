@@ -55,6 +55,7 @@ struct RunState {
   Bytes early_end = {};        ///< see SaveHoldout
   bool continues = false;      ///< the given model is the job's last good one
   Bytes vote_counts = {};      ///< see SaveVoteCounts
+  Bytes marks = {};            ///< see SaveMarks
 };
 
 /// The coordinator's side of the protocol for one run: it gathers agents, collects their votes,
@@ -196,6 +197,7 @@ class RoundMachine {
   void publish(const Message& message);
   bool is_snapshot_due(RoundId next_round) const;
   void save_last_snapshot();
+  void save_marks();
   void break_off(const char* why);
   void finish();
   Welcome welcome_for(const Member& member) const;
@@ -236,6 +238,7 @@ class RoundMachine {
   };
   OpenRound round_;
   RoundId counted_from_;
+  Bytes saved_marks_;
   // Since this process started:
   std::optional<std::size_t> last_voters_;  // that count_voters() has counted
   std::uint64_t rounds_closed_ = 0;

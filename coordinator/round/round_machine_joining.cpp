@@ -93,7 +93,8 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
   if (begun()) welcome.normalisation = *normalisation_;
   welcome.terms = rule_->terms(replica_.next_round());
   welcome.terms.secant = probes_trainers(job_);
-  if (begun() && member.sends_tensors && merger_.tensors()) welcome.tensors = *merger_.tensors();
+  if (begun() && member.abilities.sends_tensors && merger_.tensors())
+    welcome.tensors = *merger_.tensors();
   return welcome;
 }
 

@@ -234,6 +234,9 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   auto vote_counts = store.blob(Blob::VoteCounts);
   if (!vote_counts) return vote_counts.error();
   state.vote_counts = *std::move(vote_counts);
+  auto marks = store.blob(Blob::Marks);
+  if (!marks) return marks.error();
+  state.marks = *std::move(marks);
   auto early_end = plan.job.stop.early ? store.blob(Blob::EarlyEnd) : Result(Bytes());
   if (!early_end) return early_end.error();
   state.early_end = *std::move(early_end);
@@ -289,6 +292,10 @@ Status save(Store& store, const SaveSnapshot& action) {
 
 Status save(Store& store, const SaveHoldout& action) {
   return store.save_blob(action.of_early_end ? Blob::EarlyEnd : Blob::Holdout, action.state);
+}
+
+Status save(Store& store, const SaveMarks& action) {
+  return store.save_blob(Blob::Marks, action.state);
 }
 
 Status save(Store& store, const SaveVoteCounts& action) {

@@ -48,6 +48,7 @@ Status save(Store& store, const SaveRound& action);
 Status save(Store& store, const SaveSnapshot& action);
 Status save(Store& store, const SaveHoldout& action);
 Status save(Store& store, const SaveVoteCounts& action);
+Status save(Store& store, const SaveMarks& action);
 Status save(Store& store, const SaveTensors& action);
 
 }  // namespace signet

@@ -38,6 +38,7 @@ const char* table_of(Blob blob) {
     case Blob::Quality: return "quality";
     case Blob::EarlyEnd: return "early_end";
     case Blob::VoteCounts: return "vote_counts";
+    case Blob::Marks: return "marks";
     case Blob::Results: break;
   }
   return "results";

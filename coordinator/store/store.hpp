@@ -83,6 +83,7 @@ enum class Blob {
   Results,     ///< from pack_results()
   EarlyEnd,    ///< the state of EarlyEnd
   VoteCounts,  ///< from pack_vote_counts()
+  Marks,       ///< from pack_marks()
 };
 
 /// Initial content of a state file.

@@ -87,9 +87,9 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
     return nullptr;
   }
   (*joined)->proven = proven;
-  (*joined)->one_connection = hello.one_connection;
-  (*joined)->sends_tensors = hello.sends_tensors;
-  (*joined)->carries = hello.carries;
+  (*joined)->abilities.one_connection = hello.one_connection;
+  (*joined)->abilities.sends_tensors = hello.sends_tensors;
+  (*joined)->abilities.carries = hello.carries;
   if (awaited_.has(name)) awaited_.add(name);
   return *joined;
 }
@@ -110,20 +110,21 @@ bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& n
 }
 
 bool Admission::shares_name(const Member& member, Instant now) {
-  return member.contested && now - member.last_claim < kTwoFor;
+  return member.rival.contested && now - member.rival.last_claim < kTwoFor;
 }
 
 /// A board that was switched off and on asks for its own name, and gets it when its old session
 /// counts as dead. If the holder still sends messages then, there are two boards.
 void Admission::note_claim(Instant now, Member& holder) {
-  if (!holder.claimed || now - holder.last_claim >= kTwoFor) {
-    holder.claimed = now;
-    holder.contested = false;
+  if (!holder.rival.claimed || now - holder.rival.last_claim >= kTwoFor) {
+    holder.rival.claimed = now;
+    holder.rival.contested = false;
   }
-  holder.last_claim = now;
-  if (holder.contested || holder.last_heard - *holder.claimed < run_.job.round.heartbeat * 5 / 2)
+  holder.rival.last_claim = now;
+  if (holder.rival.contested ||
+      holder.last_heard - *holder.rival.claimed < run_.job.round.heartbeat * 5 / 2)
     return;
-  holder.contested = true;
+  holder.rival.contested = true;
   run_.out.note_on_agent(
       AgentTopic::Shared, NoteLevel::Warning,
       "another agent named " + holder.name +
@@ -308,7 +309,7 @@ Welcome Admission::welcome_for(const Member& member) const {
   welcome.job = job_text_;
   welcome.begun = run_.phase != RunPhase::Gathering;
   welcome.round = run_.replica.next_round();
-  welcome.update_port = member.one_connection ? 0 : update_port_;
+  welcome.update_port = member.abilities.one_connection ? 0 : update_port_;
   welcome.holdout = run_.job.evaluate.holdout.value_or(0);
   welcome.adapt = run_.job.training.adapt;
   welcome.serving = run_.out.serving();

@@ -137,11 +137,12 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
   for (const OutlyingEntry& one : outlying) by_board[one.board].push_back(one);
   for (const auto& [board, entries] : by_board) {
     Member& member = *members[board];
-    member.outlying = outlying_text(job, member.data, entries);
+    member.marks.outlying = outlying_text(job, member.data, entries);
+    member.marks.outvoted = std::ranges::any_of(entries, &OutlyingEntry::outvoted);
     if (notes.size() >= kOutlyingLogged) continue;
     const bool left_out = std::ranges::all_of(entries, &OutlyingEntry::outvoted);
     notes.push_back({NoteLevel::Warning,
-                     "agent " + member.name + ": " + member.outlying +
+                     "agent " + member.name + ": " + member.marks.outlying +
                          (left_out ? "; these values are left out of the normalisation statistics"
                                    : "; half of the boards differ from the other half, so the "
                                      "normalisation may be wrong for all boards") +

@@ -27,7 +27,7 @@ class DataComparison {
   explicit DataComparison(const Job& job);
 
   /// The summaries of the ready agents, without the figures that would spoil the normalisation of
-  /// the others (find_outlying()). Sets Member::outlying, and adds warnings to `notes`.
+  /// the others (find_outlying()). Sets Member::marks, and adds warnings to `notes`.
   static std::vector<DataSummary> summaries_to_pool(const Job& job,
                                                     const Roster::Participants& participants,
                                                     std::vector<Note>& notes);

@@ -35,6 +35,7 @@ function offerText({ state, offered, reason }: FleetModel): string {
   switch (state) {
     case "failed": return `Could not take run ${offered}: ${reason}`;
     case "declined": return `Declined run ${offered}: ${reason}`;
+    case "held_back": return `Run ${offered} is held back: ${reason}`;
     case "pending": return `Run ${offered} is offered`;
     case "unchecked": return "The job's first model, saved during its run without a check";
     case "private": return `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`;
