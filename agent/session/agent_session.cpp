@@ -73,6 +73,7 @@ void AgentSession::on(Instant now, const Trained& event) {
   }
   vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));
   vote_.round = c.round;
+  trained_until_ = c.round.next();
   vote_.sent = Instant{};
   if (c.round < open_round_) offer_late_vote(now);
   advance(now);

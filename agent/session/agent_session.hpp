@@ -132,6 +132,7 @@ class AgentSession {
   void reconsider(Instant now);
   void abstain_for_now(Instant now, RoundId round);
   bool evaluates() const;
+  bool pauses_evaluation() const;
   void measure_on();
   bool measures_final(Instant now);
   bool measures_end() const {
@@ -195,6 +196,7 @@ class AgentSession {
     bool is_pause = false;  // a vote may still follow in this round
   };
   OwnVote vote_;
+  std::optional<RoundId> trained_until_;  // the round after its last gradient in this run
   /// A vote that the coordinator has not confirmed.
   struct UnconfirmedVote {
     std::size_t bytes = 0;  // 0: none

@@ -11,9 +11,17 @@ bool AgentSession::evaluates() const {
          (summary_.held_out.value_or(0) >= kGroupMin || summary_.only_recall);
 }
 
+/// No round is left that could wait for a board whose pause begins after its last vote. It finishes
+/// its work, or the run would lose the recall of its classes.
+bool AgentSession::pauses_evaluation() const {
+  const bool has_trained_to_end = end_.run_is_over() && trained_until_ >= end_.final_round();
+  const bool is_built_in = job_ && external_parameters(job_->model) == 0;
+  return allowance_.pace == Pace::Paused && !(has_trained_to_end && is_built_in);
+}
+
 /// A slowed board does not rest here, because only a complete evaluation can choose a run's model.
 void AgentSession::measure_on() {
-  if (!holdout_.needs_part() || exchange_.is_open() || allowance_.pace == Pace::Paused) return;
+  if (!holdout_.needs_part() || exchange_.is_open() || pauses_evaluation()) return;
   // The learner must not be changed while it computes a gradient.
   if (training_ && !normalised_) return;
   pass_on_normalisation();
@@ -36,10 +44,9 @@ void AgentSession::on_message(Instant now, const Tensors& merged) {
   if (!ended()) measure_on();
 }
 
-/// True if the final parameters still have to be evaluated before the session ends. A paused board
-/// does not evaluate them.
+/// True if the final parameters still have to be evaluated before the session ends.
 bool AgentSession::measures_final(Instant now) {
-  if (!evaluates() || allowance_.pace == Pace::Paused ||
+  if (!evaluates() || pauses_evaluation() ||
       !holdout_.begin_final(now, *job_, run_, *replica_, !summary_.only_recall))
     return false;
   measure_on();

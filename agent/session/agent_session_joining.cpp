@@ -201,6 +201,7 @@ void AgentSession::wait_for_run(Instant now) {
 }
 
 void AgentSession::forget_replica() {
+  trained_until_.reset();
   if (const auto [replica, tensors] = model(); replica != nullptr)
     last_model_ = {std::make_shared<const Replica>(*replica), tensors};
   replica_.reset();

@@ -238,6 +238,9 @@ void EventLoop::perform(const BeginTraining& action) {
   BoardWait wait = action.wait;
   wait.usual_samples =
       service_.models().deployments().usual_samples(run_->job.name, run_->settings);
+  if (const Enrolment* fleet = service_.operators().fleet())
+    for (const auto& [name, member] : run_->machine->roster().members())
+      if (!fleet->names().contains(name)) wait.revoked.insert(name);
   run_->machine->await_boards(std::move(wait), steady_now());
   if (action.reconnects) reconnect_agents(run_->network->dimension());
   if (!ports_) return;

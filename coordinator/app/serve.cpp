@@ -331,12 +331,17 @@ std::optional<std::string> Server::carry_out(const DeployRun& order) {
 }
 
 std::optional<std::string> Server::carry_out(const ForgetBoard& order) {
-  const auto forgotten = service_.models().forget(order.name, order.job);
+  const auto& task = loop_.life().task();
+  const bool affects_run = task && (order.job.empty() || order.job == task->job);
+  auto forgotten = service_.models().forget(order.name, order.job);
+  // A new board belongs to no job yet, but the open run may wait for it.
+  const bool is_in_run = affects_run && loop_.life().has_member(order.name);
+  if (!forgotten && forgotten.error().kind == ErrorKind::Missing && is_in_run)
+    forgotten = Forgotten();
   if (!forgotten) return order_failed(forgotten.error());
   log_info("board {} is no longer awaited by {}", order.name,
            order.job.empty() ? "any job" : order.job);
-  if (const auto& task = loop_.life().task(); task && (order.job.empty() || order.job == task->job))
-    loop_.dispatch(BoardReleased{order.name});
+  if (affects_run) loop_.dispatch(BoardReleased{order.name});
   return forgotten_answer(*forgotten);
 }
 

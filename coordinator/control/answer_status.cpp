@@ -21,12 +21,17 @@ RunStatus status_of(RunPhase phase) {
   return RunStatus::Unknown;
 }
 
-void list_awaited(const Roster& roster, StatusAnswer& answer) {
-  for (const auto& [name, member] : roster.members()) {
-    if (!member.live || !member.awaited || member.answered) continue;
+void list_awaited(const RoundMachine& machine, StatusAnswer& answer) {
+  const auto add = [&answer](const Member& member) {
     ++answer.awaited_count;
-    if (answer.awaited.size() < kAwaitedNamesMax) answer.awaited.push_back(name);
+    if (answer.awaited.size() < kAwaitedNamesMax) answer.awaited.push_back(member.name);
+  };
+  if (machine.hold().is_holding()) {
+    for (const Member* member : machine.hold().missing()) add(*member);
+    return;
   }
+  for (const auto& [name, member] : machine.roster().members())
+    if (member.live && member.awaited && !member.answered) add(member);
 }
 
 std::string waiting_for_agents(const StatusAnswer& a, std::uint64_t blocked) {
@@ -74,6 +79,9 @@ std::string waiting_of_open_round(const StatusAnswer& a, const Roster& roster,
 
 std::string waiting_of(const StatusAnswer& a, const RoundMachine& machine,
                        const RoundStatus& status, Instant now) {
+  if (const BoardHold& hold = machine.hold(); hold.is_holding() && !machine.finished())
+    return "waiting for " + hold.missing_text() + ", for " +
+           time_text(seconds(hold.until() - now)) + " at most";
   switch (status.phase) {
     case RunPhase::Gathering:
       return waiting_for_agents(a, machine.awaited_boards().blocked().size());
@@ -89,7 +97,7 @@ void add_open_round(const RoundMachine& machine, const RoundStatus& status, Inst
                     StatusAnswer& answer) {
   answer.votes = machine.roster().voted_count();
   answer.answers = machine.roster().answered_count();
-  list_awaited(machine.roster(), answer);
+  list_awaited(machine, answer);
   const Instant due =
       status.expected > 0 ? std::max(status.deadline, status.expected_until) : status.deadline;
   answer.deadline_s = std::max(0.0, seconds(due - now));

@@ -48,6 +48,12 @@ bool Lifecycle::has_begun() const {
   return machine_ != nullptr && machine_->begun();
 }
 
+bool Lifecycle::has_member(const std::string& board) const {
+  if (!has_begun()) return false;
+  const auto& members = machine_->roster().members();
+  return members.contains(board) && members.at(board).known;
+}
+
 /// True once a run of the job has finished. One without a planned end outlasts any absence once it
 /// has begun.
 bool Lifecycle::is_limited() const {

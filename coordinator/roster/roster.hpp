@@ -83,6 +83,8 @@ struct Member : Voter {
   struct Marks {
     std::string outlying = {};  ///< how its data differed from the others' when the run began
     bool outvoted = false;      ///< those others were a majority
+    bool of_job = false;        ///< it was one of the job's boards when it became ready
+    bool released = false;      ///< it was revoked or forgotten, so no round is held for it
 
     bool operator==(const Marks&) const = default;
   };

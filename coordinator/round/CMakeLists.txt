@@ -1,5 +1,5 @@
 add_library(signet_round STATIC
-  agent_notes.cpp attendance.cpp catch_up_server.cpp file_server.cpp member_marks.cpp
+  agent_notes.cpp attendance.cpp board_hold.cpp catch_up_server.cpp file_server.cpp member_marks.cpp round_closing.cpp
   round_machine.cpp round_machine_joining.cpp
   round_machine_rounds.cpp round_machine_status.cpp round_machine_votes.cpp run_context.cpp run_end.cpp
   tensor_merger.cpp vote_counts.cpp

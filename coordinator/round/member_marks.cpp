@@ -9,7 +9,7 @@ namespace {
 struct SavedMarks {
   std::uint32_t agent = 0, flags = 0, text_size = 0;
 
-  static constexpr std::uint32_t kOutvoted = 1;
+  static constexpr std::uint32_t kOutvoted = 1, kOfJob = 2, kReleased = 4;
 };
 
 }  // namespace
@@ -22,6 +22,8 @@ Bytes pack_marks(const Roster& roster) {
     SavedMarks saved{.agent = member.id.value,
                      .text_size = static_cast<std::uint32_t>(marks.outlying.size())};
     if (marks.outvoted) saved.flags |= SavedMarks::kOutvoted;
+    if (marks.of_job) saved.flags |= SavedMarks::kOfJob;
+    if (marks.released) saved.flags |= SavedMarks::kReleased;
     for (const ByteView part :
          {ByteView(std::as_bytes(std::span(&saved, 1))), view_bytes(marks.outlying)})
       bytes.insert(bytes.end(), part.begin(), part.end());
@@ -41,7 +43,9 @@ Status restore_marks(ByteView saved, Roster& roster) {
     saved = saved.subspan(sizeof one);
     if (saved.size() < one.text_size) return corrupt;
     by_agent[one.agent] = {.outlying = to_text(saved.first(one.text_size)),
-                           .outvoted = (one.flags & SavedMarks::kOutvoted) != 0};
+                           .outvoted = (one.flags & SavedMarks::kOutvoted) != 0,
+                           .of_job = (one.flags & SavedMarks::kOfJob) != 0,
+                           .released = (one.flags & SavedMarks::kReleased) != 0};
     saved = saved.subspan(one.text_size);
   }
   for (const auto& [name, member] : roster.members())

@@ -100,11 +100,11 @@ Instant RoundMachine::deadline() const {
   // The open round does not close before these agents are back or given up.
   next = std::min(next, admission_.expected().until());
   if (phase_ == Phase::Gathering) next = std::min(next, admission_.awaited().due());
-  const bool held = held_until_ != Instant::min();
+  if (phase_ == Phase::Voting) next = std::min({next, end_.wall_end(), evaluation_due()});
+  if (hold_.is_holding()) return std::min(next, hold_.until());
+  const bool limits_writes = held_until_ != Instant::min();
   if (phase_ == Phase::Voting && admission_.expected().count() == 0)
-    next = std::min(next, held ? held_until_ : round_.deadline);
-  if (phase_ == Phase::Voting) next = std::min(next, end_.wall_end());
-  if (phase_ == Phase::Voting) next = std::min(next, evaluations_.due());
+    next = std::min(next, limits_writes ? held_until_ : round_.deadline);
   if (phase_ == Phase::Finishing) next = std::min(next, end_.due());
   return next;
 }
@@ -145,7 +145,7 @@ void RoundMachine::on(Instant now, const TimePassed& /*event*/) {
   }
   admission_.expire(now);
   if (now >= held_until_) held_until_ = Instant::min();
-  if (phase_ == Phase::Voting && now >= evaluations_.due() && evaluations_.close()) check_stop(now);
+  if (phase_ == Phase::Voting && now >= evaluation_due() && evaluations_.close()) check_stop(now);
   if (phase_ == Phase::Voting) {
     check_stop(now);
     try_close(now);
@@ -209,7 +209,7 @@ void RoundMachine::on_message(Instant now, const PeerId& peer, const T& /*messag
 // A round with fewer agents than the quorum waits, for example at night when all of them pause.
 // This time does not count as training time.
 bool RoundMachine::rounds_can_close(Instant now) const {
-  return phase_ == Phase::Voting && !admission_.expected().waits(now) &&
+  return phase_ == Phase::Voting && !admission_.expected().waits(now) && !hold_.is_holding() &&
          roster_.ready_count() - roster_.pausing_count() >= job_.round.quorum;
 }
 
@@ -229,7 +229,9 @@ void RoundMachine::check_stop(Instant now) {
 }
 
 void RoundMachine::try_finish(Instant now) {
-  if (!end_.waits(now, admission_.expected().waits(now))) finish();
+  const bool could_finish = !end_.waits(now, admission_.expected().waits(now));
+  hold_.set_holding(now, could_finish && hold_.lacks_a_board(now));
+  if (could_finish && !hold_.is_holding()) finish();
 }
 
 void RoundMachine::finish() {

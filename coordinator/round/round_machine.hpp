@@ -1,6 +1,7 @@
 // A run gathers its agents, trains in *rounds*, and confirms its end. A round is *open* while it
 // takes votes. It closes once all live agents have answered, or at its deadline with a *quorum* of
-// votes. Its *update* is saved, and only then sent to all.
+// votes, unless it is held for a board (round_closing.hpp). Its *update* is saved, and only then
+// sent to all.
 #pragma once
 
 #include <bit>
@@ -17,9 +18,11 @@
 #include "coordinator/round/admission/admission.hpp"
 #include "coordinator/round/admission/data_comparison.hpp"
 #include "coordinator/round/admission/start_terms.hpp"
+#include "coordinator/round/board_hold.hpp"
 #include "coordinator/round/catch_up_server.hpp"
 #include "coordinator/round/evaluation/evaluations.hpp"
 #include "coordinator/round/events.hpp"
+#include "coordinator/round/round_closing.hpp"
 #include "coordinator/round/round_status.hpp"
 #include "coordinator/round/run_end.hpp"
 #include "coordinator/round/tensor_merger.hpp"
@@ -80,6 +83,7 @@ class RoundMachine {
   /// agents may decline the job. Call it before the first step().
   void await_boards(BoardWait wait, Instant now);
   const AwaitedBoards& awaited_boards() const { return admission_.awaited(); }
+  const BoardHold& hold() const { return hold_; }
 
   /// Processes an event. Appends actions, which the caller must perform in this order.
   void step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions);
@@ -169,6 +173,7 @@ class RoundMachine {
   void on_message(Instant now, const PeerId& peer, const T& message);
 
   void wait_for_fewer(Instant now);
+  void release(const std::string& name);
   void become_ready(Instant now, Member& member, const Hello& hello);
   std::optional<Refuse> objection_to(const Member& member, const Vote& vote) const;
   void count_vote(Instant now, Member& member, const Vote& vote);
@@ -183,7 +188,10 @@ class RoundMachine {
   void decide_distribution();
   void use_rules_of_job();
   void open_round(Instant now);
+  Closing closing_at(Instant now) const;
   void try_close(Instant now);
+  Instant evaluation_due() const;
+  void time_evaluation_by_round(Instant now);
   void note_wait();
   void give_up_missing();
   void close_round(Instant now);
@@ -235,6 +243,7 @@ class RoundMachine {
     std::uint64_t waits = 0;         // deadlines that passed without a quorum
     std::size_t without_budget = 0;  // agents that have spent their privacy budget
     Instant last_answer = kNever;
+    bool was_held = false;  // for a board
   };
   OpenRound round_;
   RoundId counted_from_;
@@ -257,6 +266,7 @@ class RoundMachine {
   Admission admission_;
   Evaluations evaluations_;
   RunEnd end_;
+  BoardHold hold_{context(), end_};
   TensorMerger merger_;
 };
 

@@ -10,11 +10,24 @@ namespace signet {
 void RoundMachine::await_boards(BoardWait wait, Instant now) {
   out_.set_serving(wait.serving);
   if (begun()) wait.names.clear();
+  // Boards may have been given up while the run was stopped.
+  for (const auto& [name, member] : roster_.members()) {
+    const bool is_forgotten = member.marks.of_job && !wait.own.contains(name);
+    if (member.marks.released || is_forgotten || wait.revoked.contains(name)) release(name);
+  }
   admission_.awaited() = AwaitedBoards(std::move(wait), job_.round, now);
 }
 
-void RoundMachine::on(Instant /*now*/, const BoardReleased& event) {
-  admission_.awaited().release(event.name);
+void RoundMachine::release(const std::string& name) {
+  admission_.expected().remove(name);
+  admission_.awaited().release(name);
+  if (Member* member = roster_.find_name(name)) member->marks.released = true;
+}
+
+void RoundMachine::on(Instant now, const BoardReleased& event) {
+  release(event.name);
+  save_marks();
+  wait_for_fewer(now);
 }
 
 void RoundMachine::on(Instant /*now*/, const WaitOver& /*event*/) {
@@ -73,6 +86,11 @@ void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello)
   if (admission_.defer_data(member, hello)) return;
   if (!admission_.accept_data(now, member, hello, normalisation_)) return wait_for_fewer(now);
   if (!was_ready) member.last_answer = now;  // its absence is no delay of a vote
+  if (hold_.is_available() && !member.marks.of_job &&
+      awaited_boards().own().contains(member.name)) {
+    member.marks.of_job = true;
+    if (begun()) save_marks();
+  }
   if (admission_.expected().remove(member.name)) {
     roster_.await(member);
     // The agent has to catch up before it votes, so the deadline starts again.
@@ -99,8 +117,8 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
 }
 
 void RoundMachine::on(Instant now, const AgentRevoked& event) {
-  admission_.expected().remove(event.name);
-  admission_.awaited().release(event.name);
+  release(event.name);
+  save_marks();
   admission_.stop_waiting(event.name);
   rule_->forget(event.name);  // a later agent with this name is another one
   first_votes_.forget(event.name);

@@ -32,7 +32,8 @@ RoundStatus RoundMachine::status(Instant now) const {
   status.agents_wanted = awaited_boards().needed();
   status.quorum = job_.round.quorum;
   status.opened = round_.opened;
-  status.deadline = phase_ == Phase::Voting ? round_.deadline : kNever;
+  if (phase_ == Phase::Voting)
+    status.deadline = hold_.is_holding() ? hold_.until() : round_.deadline;
   status.deadline_length = deadline_length_;
   if (admission_.expected().waits(now)) {
     status.expected = admission_.expected().count();

@@ -158,8 +158,8 @@ signet_mutant(counters-do-not-grow "votes that come to more than a usual round o
 # --- invariants 4 to 6: nothing waits for ever -------------------------------------------------
 
 signet_mutant(no-deadline "a round waits for everybody"
-  coordinator/round/round_machine_rounds.cpp
-[[if (!all_here && now < round_.deadline) return;]] [[if (!all_here) return;]])
+  coordinator/round/round_closing.cpp
+[[!round.all_have_answered && !round.deadline_has_passed]] [[!round.all_have_answered]])
 signet_mutant(deadline-not-renewed "a round without a quorum does not look again later"
   coordinator/round/round_machine_rounds.cpp
 [[  note_wait();

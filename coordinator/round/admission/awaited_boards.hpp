@@ -19,7 +19,8 @@ struct BoardWait {
   bool serving = false;  ///< other runs may follow, so this one fails if no board can take part
   /// The usual size of the log of each of the job's boards.
   std::map<std::string, std::uint64_t> usual_samples = {};
-  std::set<std::string> former = {};  ///< boards that the job has given up, and does not wait for
+  std::set<std::string> former = {};   ///< boards that the job has given up, and does not wait for
+  std::set<std::string> revoked = {};  ///< members of a saved run that have lost their keys since
 };
 
 /// Reasons for AwaitedBoards::block().

@@ -37,6 +37,9 @@ class Evaluations {
   bool close();
   bool is_open() const { return open_.has_value(); }
   Instant due() const { return open_ ? open_->due : kNever; }
+  void postpone(Duration time) {
+    if (open_) open_->due += time;
+  }
   /// For a revoked board: no evaluation waits for it, or is incomplete without it.
   void forget(const std::string& name);
   void rename(const std::string& from, const std::string& to);
