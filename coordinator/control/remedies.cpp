@@ -1,6 +1,7 @@
 #include "coordinator/control/remedies.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "coordinator/deployment/withholding.hpp"
@@ -205,9 +206,18 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobRecor
   if (!why.holds()) return {run + " was withheld"};
   const std::string cause = run + " is withheld: " + why.text(), accept = deploy(job.last.number);
   const std::string command = run_giving_up(losses_text(job));
-  if (!std::ranges::all_of(why.lost,
-                           [&job](const LostClass& one) { return may_return(one.earlier, job); }))
-    return {cause, "Put the rows of the class back on its board. Otherwise, " + command, accept};
+  std::set<std::string> unmeasured;
+  for (const LostClass& one : why.lost) {
+    if (may_return(one.earlier, job)) continue;
+    const std::vector<std::string> boards = unmeasured_boards(one.earlier, job);
+    if (boards.empty())
+      return {cause, "Put the rows of the class back on its board. Otherwise, " + command, accept};
+    unmeasured.insert(boards.begin(), boards.end());
+  }
+  if (!unmeasured.empty())
+    return {cause, "Start the job again, and let " +
+                       names_text({unmeasured.begin(), unmeasured.end()}, kBoardsNamed) +
+                       " train until the run has ended."};
   if (!why.ahead.empty())
     return {
         cause,

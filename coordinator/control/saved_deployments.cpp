@@ -78,6 +78,7 @@ void each_finished_field(Run& r, Visit&& visit) {
   visit("settings", r.settings);
   visit.later("is_useful", r.is_useful);
   visit.later("alike_classes", r.alike_classes);
+  visit.later("unmeasured", r.classes.unmeasured);
 }
 
 // "boards" has these numbers, which are all that releases up to 0.5 read and write.

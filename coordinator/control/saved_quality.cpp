@@ -19,6 +19,8 @@ void each_coverage_field(Saved& saved, Visit&& visit) {
   visit.later("complete_round", saved.complete_round);
   visit.later("last_mistakes", saved.last.mistakes);
   visit.later("best_mistakes", saved.best.mistakes);
+  visit.later("last_unmeasured", saved.last.unmeasured);
+  visit.later("best_unmeasured", saved.best.unmeasured);
 }
 
 }  // namespace

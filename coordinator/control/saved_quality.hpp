@@ -18,6 +18,7 @@ struct Coverage {
   std::vector<std::string> absent = {};  ///< some of BoardsJudged::absent
   /// By label, on the evaluated samples. Empty if classes are not counted, or were not saved.
   std::vector<ClassMistakes> mistakes = {};
+  std::vector<std::string> unmeasured = {};  ///< see Evaluations::unmeasured()
 };
 
 /// The last evaluation of a run in its state file, with all that its model file needs.

@@ -191,12 +191,12 @@ void Deployments::deploy(const RunAttendance& run) {
 
 std::vector<std::string> Deployments::own_classes(const std::vector<std::string>& boards,
                                                   const std::string& job) const {
-  std::vector<std::string> names;
+  std::set<std::string> names;  // Several jobs may have the same class.
   for (const auto& [name, known] : record_.jobs)
     for (const ClassRecall& one : known.classes.recalls)
       if ((job.empty() || job == name) && deployments_detail::is_only_of(one, boards))
-        names.push_back(one.name);
-  return names;
+        names.insert(one.name);
+  return {names.begin(), names.end()};
 }
 
 std::map<std::string, std::uint64_t> Deployments::usual_samples(const std::string& job,
@@ -379,6 +379,7 @@ void Deployments::rename(const std::string& from, const std::string& to) {
     known.boards.erase(to);
     if (known.former.erase(from) > 0) known.former.insert(to);
     if (auto entry = known.boards.extract(from)) known.boards[to] = entry.mapped();
+    std::ranges::replace(known.last.classes.unmeasured, from, to);
     for (KnownClasses* classes : {&known.classes, &known.last.classes})
       for (ClassRecall& one : classes->recalls) std::ranges::replace(one.boards, from, to);
   }

@@ -79,6 +79,7 @@ struct JobBoard {
 struct KnownClasses {
   std::string label = {};  ///< data.label; with another one, the job has another task
   std::vector<ClassRecall> recalls = {};
+  std::vector<std::string> unmeasured = {};  ///< boards that have missed the model's evaluation
 
   bool operator==(const KnownClasses&) const = default;
 };

@@ -24,7 +24,12 @@ bool has_same_label(const JobRecord& job) {
 
 std::vector<LostClass> lost_in_last_run(const JobRecord& job) {
   if (!has_same_label(job)) return {};
-  return lost_classes(job.classes.recalls, job.last.classes.recalls);
+  std::vector<LostClass> lost = lost_classes(job.classes.recalls, job.last.classes.recalls);
+  for (LostClass& one : lost)
+    if (const auto boards = unmeasured_boards(one.earlier, job); !boards.empty())
+      one.how = "was not measured, because " + names_text(boards, kBoardsNamed) +
+                " missed the evaluation";
+  return lost;
 }
 
 }  // namespace
@@ -34,6 +39,17 @@ bool is_withheld_for(const JobRecord& job, double days) {
   constexpr double kDayS = 86400, kSlackDays = 0.5, kSlackShare = 0.1;
   return job.withheld_since != 0 && static_cast<double>(job.last.time - job.withheld_since) >=
                                         (days - std::min(kSlackDays, kSlackShare * days)) * kDayS;
+}
+
+std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const JobRecord& job) {
+  const KnownClasses& last = job.last.classes;
+  const auto now = std::ranges::find(last.recalls, earlier.name, &ClassRecall::name);
+  if (now == last.recalls.end() || now->recall) return {};
+  std::vector<std::string> boards = last.unmeasured;
+  if (earlier.lists_all_boards())
+    std::erase_if(
+        boards, [&](const auto& board) { return std::ranges::count(earlier.boards, board) == 0; });
+  return boards;
 }
 
 std::vector<std::string> lost_class_names(const JobRecord& job) {

@@ -29,6 +29,10 @@ Withholding withholding_of(const Deployments& deployments, const std::string& jo
 /// True if the job's runs have been withheld for an absence for so many days.
 bool is_withheld_for(const JobRecord& job, double days);
 
+/// The boards of a class that the job's last run has not measured, because they missed its
+/// evaluation.
+std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const JobRecord& job);
+
 /// The classes that the model last offered to all knows, and that of the last run does not.
 std::vector<std::string> lost_class_names(const JobRecord& job);
 

@@ -109,7 +109,10 @@ void RunResults::cover(RoundId round, std::uint64_t boards, std::vector<ClassRec
   classes.resize(!has_classes ? 0 : gathered > 0 ? gathered : model.outputs);
   for (std::size_t label = 0; label < classes.size(); ++label)
     classes[label].name = machine_.class_name(label);
-  last_ = {round.value, boards, std::move(classes)};
+  last_ = {.round = round.value, .boards = boards, .classes = std::move(classes)};
+  const bool lacks_recall =
+      std::ranges::any_of(last_.classes, [](const ClassRecall& one) { return !one.recall; });
+  if (lacks_recall && !setup_.has_test_data) last_.unmeasured = machine_.unmeasured();
 }
 
 void RunResults::add_candidate(OfferedModel model, bool preferred) {

@@ -123,6 +123,7 @@ class RoundMachine {
   const std::optional<HoldoutResult>& held_out() const { return evaluations_.held_out(); }
   /// recalls_of() the boards in the last evaluation, also those without held-out samples.
   const std::vector<ClassRecall>& recalls() const { return evaluations_.recalls(); }
+  const std::vector<std::string>& unmeasured() const { return evaluations_.unmeasured(); }
   /// The board with the worst result in held_out(), which must have a value.
   const WorstBoard& worst_board() const { return evaluations_.worst_board(); }
   /// Has no boards before the end of the run, and without training.adapt.

@@ -23,7 +23,9 @@ KnownClasses classes_of(const SavedRun& run) {
   const bool is_earlier = !run.status.best_model.empty() &&
                           run.status.offered_model == run.status.best_model &&
                           !run.best.classes.empty();
-  KnownClasses known{job->data.label_column, (is_earlier ? run.best : run.last).classes};
+  const Coverage& model = is_earlier ? run.best : run.last;
+  KnownClasses known{
+      .label = job->data.label_column, .recalls = model.classes, .unmeasured = model.unmeasured};
   if (!known.recalls.empty()) return known;
   // Earlier releases saved only the results of the last evaluation.
   for (const ClassAnswer& one : run.result.classes)

@@ -182,12 +182,20 @@ void Evaluations::show_kept() {
       member->judged = {kept_.round, row.samples, row.shared, row.adapted, row.loses_to_trivial};
 }
 
+void Evaluations::take_recalls(const BoardEvaluation& closed) {
+  BoardHoldouts recalling = closed.only_recall;
+  recalling.insert(closed.boards.begin(), closed.boards.end());
+  if (recalling.empty()) return;
+  recalls_ = recalls_of(recalling);
+  unmeasured_ = absent_from(closed);
+  for (const auto& [name, member] : run_.roster.members())
+    if (member.data.only_recall && !recalling.contains(name)) unmeasured_.push_back(name);
+}
+
 bool Evaluations::close() {
   if (!open_) return false;
   const BoardEvaluation closed = *std::exchange(open_, std::nullopt);
-  BoardHoldouts recalling = closed.only_recall;
-  recalling.insert(closed.boards.begin(), closed.boards.end());
-  if (!recalling.empty()) recalls_ = recalls_of(recalling);
+  take_recalls(closed);
   if (closed.boards.empty() && external_parameters(run_.job.model) > 0 &&
       !absent_from(closed).empty())
     run_.out.note(

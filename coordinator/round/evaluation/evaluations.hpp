@@ -57,6 +57,8 @@ class Evaluations {
   const BestEvaluation& best() const { return best_; }
   const std::optional<HoldoutResult>& held_out() const { return held_out_; }
   const std::vector<ClassRecall>& recalls() const { return recalls_; }
+  /// The boards of the run that recalls() lacks, because they missed that evaluation.
+  const std::vector<std::string>& unmeasured() const { return unmeasured_; }
   RoundId held_out_round() const { return held_out_round_; }
   const WorstBoard& worst_board() const { return worst_board_; }
   const AdaptedResults& adapted() const { return adapted_; }
@@ -76,6 +78,7 @@ class Evaluations {
   bool is_due(std::uint64_t done) const;
   void add_adapted(Member& member, const BoardHoldout& result);
   void show(const BoardEvaluation& closed);
+  void take_recalls(const BoardEvaluation& closed);
   std::vector<std::string> absent_from(const BoardEvaluation& closed) const;
   bool compare(const BoardEvaluation& closed);
 
@@ -89,6 +92,7 @@ class Evaluations {
   std::set<std::string> revoked_;
   std::optional<HoldoutResult> held_out_;
   std::vector<ClassRecall> recalls_;
+  std::vector<std::string> unmeasured_;
   RoundId held_out_round_;
   WorstBoard worst_board_;
   AdaptedResults adapted_;
