@@ -1,6 +1,7 @@
 #include "agent/follow/file_state.hpp"
 
 #include <cerrno>
+#include <filesystem>
 #include <utility>
 
 #include <fcntl.h>
@@ -17,21 +18,37 @@ std::int64_t nanoseconds_of(const statx_timestamp& time) {
                                    time.tv_nsec);
 }
 
+FileId id_of(const struct statx& about) {
+  return {.device = std::uint64_t{about.stx_dev_major} << 32 | about.stx_dev_minor,
+          .inode = about.stx_ino,
+          .created_ns = (about.stx_mask & STATX_BTIME) != 0 ? nanoseconds_of(about.stx_btime) : 0};
+}
+
 std::optional<FileState> state_at(int fd, const char* path, int flags) {
   struct statx about = {};
   if (::statx(fd, path, flags, STATX_BASIC_STATS | STATX_BTIME, &about) != 0 ||
       !S_ISREG(about.stx_mode))
     return std::nullopt;
-  const FileId id{std::uint64_t{about.stx_dev_major} << 32 | about.stx_dev_minor, about.stx_ino,
-                  (about.stx_mask & STATX_BTIME) != 0 ? nanoseconds_of(about.stx_btime) : 0};
-  return FileState{id, about.stx_size, nanoseconds_of(about.stx_mtime),
-                   nanoseconds_of(about.stx_ctime), about.stx_nlink == 0};
+  return FileState{.id = id_of(about),
+                   .size = about.stx_size,
+                   .written_ns = nanoseconds_of(about.stx_mtime),
+                   .deleted = about.stx_nlink == 0};
 }
 
 }  // namespace
 
 std::optional<FileState> file_state(const std::string& path) {
   return state_at(AT_FDCWD, path.c_str(), 0);
+}
+
+FileId nearest_folder(const std::string& path) {
+  for (auto at = std::filesystem::path(".") / path; at.has_relative_path(); at = at.parent_path()) {
+    struct statx about = {};
+    if (::statx(AT_FDCWD, at.c_str(), 0, STATX_BASIC_STATS | STATX_BTIME, &about) == 0 &&
+        S_ISDIR(about.stx_mode))
+      return id_of(about);
+  }
+  return {};
 }
 
 Result<HeldFile> HeldFile::open(const std::string& path) {

@@ -22,7 +22,6 @@ struct FileState {
   FileId id;
   std::uint64_t size = 0;
   std::int64_t written_ns = 0;  ///< since 1970
-  std::int64_t changed_ns = 0;  ///< the same, but copying or moving it here counts, too
   bool deleted = false;
 
   bool operator==(const FileState&) const = default;
@@ -30,6 +29,9 @@ struct FileState {
 
 /// None if there is no regular file at `path`.
 std::optional<FileState> file_state(const std::string& path);
+
+/// The folder at `path`, or else the nearest one above it. A mount there changes the result.
+FileId nearest_folder(const std::string& path);
 
 /// A file that stays readable after it was renamed or deleted.
 class HeldFile {

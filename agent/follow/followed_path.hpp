@@ -30,17 +30,9 @@ struct FollowedPath {
   DataSpec spec;
   DataFiles files;
   std::function<void(const std::string& text)> warn;
-  std::int64_t started_ns = 0;  ///< start of the service, since 1970
   std::function<KnownPart(const std::string& path)> known_part = [](const std::string& /*path*/) {
     return KnownPart();
   };
-
-  /// For files that appear after there were none: true if they are older than the service, as on a
-  /// disk that is mounted late.
-  bool was_there(const FileState& file) const {
-    constexpr std::int64_t coarse_clock_ns = 2'000'000'000;
-    return file.changed_ns < started_ns - coarse_clock_ns;
-  }
 };
 
 }  // namespace signet

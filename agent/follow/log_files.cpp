@@ -85,14 +85,14 @@ void LogFiles::carry_over(std::vector<LogFile>& found,
 }
 
 const std::vector<LogFile>& LogFiles::scan(const std::optional<LogFile>& current) {
-  const bool first = !std::exchange(scanned_, true);
   std::vector<LogFile> found = list();
   if (found.empty()) return none_;  // The files may come back, as on a network drive.
-  if (files_.empty()) {
-    for (LogFile& file : found)
-      if (first || followed_.was_there(file.state)) file.seen = file.state.size;
-  } else {
-    carry_over(found, current);
+  carry_over(found, current);
+  const std::set<std::uint64_t> earlier_disks = disks_;
+  for (LogFile& file : found) {
+    const std::uint64_t disk = nearest_folder(folder_part(file.path)).device;
+    if (!earlier_disks.contains(disk)) file.seen = file.state.size;
+    disks_.insert(disk);
   }
   return files_ = std::move(found);
 }

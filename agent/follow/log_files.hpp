@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,7 +14,7 @@ namespace signet {
 struct LogFile {
   std::string path;
   FileState state;
-  std::uint64_t seen = 0;  ///< bytes that were there at the start, or have been read
+  std::uint64_t seen = 0;  ///< bytes that are history, or have been read
   bool is_copy = false;    ///< all of these repeat another file
 };
 
@@ -26,6 +27,9 @@ class LogFiles {
 
   /// Lists the files again; the last written one is the last. `current` is the file that is being
   /// read. The result is valid until the next call.
+  ///
+  /// All that the first scan to find files on a disk sees there is history. File times cannot tell,
+  /// because a board's clock is behind after a power cut.
   const std::vector<LogFile>& scan(const std::optional<LogFile>& current);
 
   /// The file with the newest rows, in the log that was written last. scan() must have found files.
@@ -46,7 +50,7 @@ class LogFiles {
 
   const FollowedPath& followed_;
   std::vector<LogFile> files_, none_;
-  bool scanned_ = false;
+  std::set<std::uint64_t> disks_;  // the devices on which a scan has found files
 };
 
 /// True if two paths differ only in their numbers, as daily and rotated files do.

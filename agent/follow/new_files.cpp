@@ -23,7 +23,7 @@ std::uint64_t version_of(const FileState& file) {
 
 NewFiles::NewFiles(FollowedPath followed, const FolderWatch& watch)
     : followed_(std::move(followed)), watch_(watch) {
-  scan(Instant(), true);
+  scan(Instant());
 }
 
 std::vector<NewFile> NewFiles::next(Instant now) {
@@ -33,20 +33,27 @@ std::vector<NewFile> NewFiles::next(Instant now) {
   if (now < due_) return {};
   changes_ = watch_.changes();
   const Instant begun = steady_now();
-  std::vector<NewFile> files = scan(now, false);
+  std::vector<NewFile> files = scan(now);
   cost_ = steady_now() - begun;
   due_ = scanned_ = now;
   return files;
 }
 
-std::vector<NewFile> NewFiles::scan(Instant now, bool first) {
+std::vector<NewFile> NewFiles::scan(Instant now) {
+  const FileId folder = nearest_folder(followed_.path);
   const auto sources =
       find_sources(followed_.spec, {followed_.path}, Part::Unlabelled, followed_.files.list);
+  if (folder != nearest_folder(followed_.path)) return {};  // It was mounted during the listing.
+  const bool folder_has_arrived = std::exchange(folder_, folder) != folder && known_.empty();
+  const std::set<std::uint64_t> earlier_disks = disks_;
+  disks_.insert(folder.device);
   if (!sources) {  // The files may come back, as on a network drive.
     const Error& error = sources.error();
     if (error.kind != ErrorKind::Missing && std::exchange(warned_, error.message) != error.message)
       followed_.warn(error.message);
     found_.clear();
+    // A folder that cannot be read is not known to be empty.
+    if (error.kind != ErrorKind::Missing) folder_.reset();
     return {};
   }
   std::vector<NewFile> files;
@@ -56,8 +63,13 @@ std::vector<NewFile> NewFiles::scan(Instant now, bool first) {
     const auto state = file_state(source.path);
     if (!state || state->size == 0) continue;
     const std::uint64_t version = version_of(*state);
-    if (!first && !(known_.empty() && followed_.was_there(*state)) &&
-        !std::ranges::binary_search(known_, version)) {
+    bool is_new = !std::ranges::binary_search(known_, version);
+    if (is_new) {
+      const std::uint64_t disk = nearest_folder(source.path).device;
+      is_new = !folder_has_arrived && earlier_disks.contains(disk);
+      disks_.insert(disk);
+    }
+    if (is_new) {
       const Instant since = found_.try_emplace(version, now).first->second;
       if (now - since <
           (watch_.is_being_written(source.path) ? kOpenFileQuiet : kClosedFileQuiet)) {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,8 @@ struct NewFile {
 };
 
 /// Finds the photos or recordings that are added or overwritten, when they are complete. A file
-/// that is moved within the folder is not new.
+/// that is moved within the folder is not new, and neither is one that arrives with its disk or
+/// with the followed folder.
 class NewFiles {
  public:
   /// The files that exist now are old. `watch` must outlive the object.
@@ -28,12 +30,14 @@ class NewFiles {
   Instant due() const { return due_; }
 
  private:
-  std::vector<NewFile> scan(Instant now, bool first);
+  std::vector<NewFile> scan(Instant now);
 
   FollowedPath followed_;
   const FolderWatch& watch_;
   std::vector<std::uint64_t> known_;        // sorted versions of files
   std::map<std::uint64_t, Instant> found_;  // versions that may be incomplete, and since when
+  std::optional<FileId> folder_;            // nearest_folder() at the last scan
+  std::set<std::uint64_t> disks_;           // the devices that scans have seen
   std::uint64_t changes_ = 0;               // of the watch at the last scan
   Instant scanned_{}, due_{};
   Duration cost_{};  // of the last scan

@@ -43,9 +43,7 @@ bool is_agents_successor(const std::string& path, const ModelCard& next, const M
 }  // namespace
 
 PredictionService::PredictionService(FollowSetup setup)
-    : setup_(std::move(setup)),
-      models_(setup_.options, setup_.io),
-      started_ms_(wall_clock().utc_ms) {
+    : setup_(std::move(setup)), models_(setup_.options, setup_.io) {
   format_.json = setup_.options.json;
   format_.all_probabilities = setup_.options.all_probabilities;
   format_.times = true;
@@ -78,7 +76,6 @@ bool PredictionService::wait_for_model() {
   if (setup_.broker)
     publisher_.emplace(*setup_.broker, PredictionSensors(setup_.board, job.empty() ? "model" : job),
                        !model->predictor.card().data.series.forecasts());
-  started_ms_ = wall_clock().utc_ms;
   use(std::move(*model));
   return true;
 }
@@ -147,11 +144,8 @@ FollowedPath PredictionService::followed() {
     watch_.add(folder);
     return setup_.io.files.list(folder);
   };
-  return {setup_.options.data,
-          spec_,
-          std::move(files),
+  return {setup_.options.data, spec_, std::move(files),
           [this](const std::string& text) { warn(text); },
-          started_ms_ * 1'000'000,
           [this](const std::string& path) {
             return known_.find_in(path, spec_, setup_.io.files, [this] { return runs(); });
           }};

@@ -113,7 +113,6 @@ class PredictionService {
   bool told_clock_ = false;
   bool told_unbounded_ = false, told_long_ = false;
   std::string header_;  // the last one that was printed
-  std::int64_t started_ms_;
   std::uint64_t answers_ = 0, omitted_ = 0;
   Instant warnings_until_ = Instant::min();  // each warning adds a minute
   std::optional<ExitCode> code_;

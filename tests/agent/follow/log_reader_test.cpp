@@ -153,13 +153,26 @@ TEST_CASE("two logs that grow in one folder do not share a table", "[agent][foll
   CHECK(log.read() == "|[a\n2\n]4\n");
 }
 
-TEST_CASE("all lines of a log that appears later are new", "[agent][follow]") {
+TEST_CASE("the lines that a log has when it appears are history", "[agent][follow]") {
   Log log;
   log.write("log.csv.1", "a,b\n1,2\n");
   log.follow("log.csv");
   CHECK(log.read().empty());
   log.write("log.csv", "3,4\n");
-  CHECK(log.read() == "|[a,b\n1,2\n]3,4\n");
+  CHECK(log.read().empty());
+  log.append("log.csv", "5,6\n");
+  CHECK(log.read() == "|[a,b\n1,2\n][3,4\n]5,6\n");
+}
+
+TEST_CASE("daily files in an empty mount point are history, but the next day is new",
+          "[agent][follow]") {
+  Log log;
+  log.follow("");
+  CHECK(log.read().empty());
+  log.write("2026-03-01.csv", "a,b\n1,2\n");
+  CHECK(log.read().empty());
+  log.write("2026-03-02.csv", "a,b\n3,4\n");
+  CHECK(log.read() == "|[a,b\n1,2\n]a,b\n3,4\n");
 }
 
 TEST_CASE("a table is skipped up to the next header, or read again", "[agent][follow]") {

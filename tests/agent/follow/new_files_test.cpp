@@ -10,26 +10,60 @@
 namespace signet {
 namespace new_files_test {
 
-TEST_CASE("a file is new once, when it is complete", "[agent][follow]") {
-  const test::TemporaryFolder folder;
-  std::ofstream(folder / "old.png") << "old";
-  DataSpec spec;
-  spec.format = "images";
-  FolderWatch watch;
-  watch.add(folder.path());
-  NewFiles files(
-      {folder.path(), spec, machine_files(), [](const std::string& text) { FAIL(text); }}, watch);
-  Instant now{};
-  // Two scans, which are five seconds apart.
-  const auto found = [&] {
+struct Photos {
+  explicit Photos(const std::string& folder) : path(folder) {
+    DataSpec spec;
+    spec.format = "images";
+    watch.add(path);
+    files.emplace(
+        FollowedPath{path, spec, machine_files(), [](const std::string& text) { FAIL(text); }},
+        watch);
+  }
+
+  /// The new files of two scans, which are five seconds apart.
+  std::string operator()() {
     std::string names;
     for (const int seconds : {3600, 5}) {
       watch.read_events();
-      for (const NewFile& file : files.next(now += std::chrono::seconds(seconds)))
-        names += file.path.substr(folder.path().size());
+      for (const NewFile& file : files->next(now += std::chrono::seconds(seconds)))
+        names += file.path.substr(path.size());
     }
     return names;
-  };
+  }
+
+  std::string path;
+  FolderWatch watch;
+  std::optional<NewFiles> files;
+  Instant now{};
+};
+
+TEST_CASE("photos that arrive with their folder are history", "[agent][follow]") {
+  const test::TemporaryFolder folder;
+  const bool has_mount_point = GENERATE(false, true);
+  if (has_mount_point) std::filesystem::create_directory(folder / "photos");
+  Photos found(folder / "photos");
+  CHECK(found().empty());
+  std::filesystem::create_directory(folder / "disk");
+  std::ofstream(folder / "disk/old.png") << "old";
+  std::filesystem::rename(folder / "disk", folder / "photos");
+  CHECK(found().empty());
+  std::ofstream(folder / "photos/a.png") << "a";
+  CHECK(found() == "/a.png");
+}
+
+TEST_CASE("all photos that are written into an empty folder are new", "[agent][follow]") {
+  const test::TemporaryFolder folder;
+  Photos found(folder.path());
+  std::ofstream(folder / "a.png") << "a";
+  std::filesystem::create_directory(folder / "day");
+  std::ofstream(folder / "day/b.png") << "b";
+  CHECK(found() == "/a.png/day/b.png");
+}
+
+TEST_CASE("a file is new once, when it is complete", "[agent][follow]") {
+  const test::TemporaryFolder folder;
+  std::ofstream(folder / "old.png") << "old";
+  Photos found(folder.path());
   CHECK(found().empty());
 
   std::ofstream open(folder / "a.png");
