@@ -25,7 +25,8 @@ struct Evidence {
   bool forced = false;
   bool may_be_noise = false;  ///< see doubt_of_learning()
   bool has_rival = false;     ///< a checked model of the same task is in use
-  /// The board cannot read its data, and would lose its own model or one that fits its columns.
+  /// The board cannot read its data, and would lose a model that it took with them, or one that
+  /// fits its columns.
   bool needs_data = false;
   Comparison held_out = {};
   /// The board's samples now, and when it took the old model.

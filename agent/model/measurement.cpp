@@ -120,9 +120,11 @@ void add_old_model(const ModelPair& pair, const StoredModel& old, Measurement& f
   const bool yields =
       old.labels.text(kOfferedKey).empty() && candidate.origin == Candidate::Origin::Offer;
   Evidence& evidence = found.evidence;
-  evidence.needs_data = pair.own.data == nullptr && (is_own || !can_predict);
-  evidence.has_rival = same_task && !yields;
   evidence.old_samples = samples_of(old.labels);
+  // A disk that is not mounted yet looks like a board without data.
+  const bool has_trained = is_own || evidence.old_samples > 0U;
+  evidence.needs_data = pair.own.data == nullptr && (has_trained || !can_predict);
+  evidence.has_rival = same_task && !yields;
   found.why_not_compared =
       std::string("it was not compared with the old model, ") +
       (!same_task ? "which was trained for another task (for example, other targets or labels)"

@@ -58,7 +58,8 @@ Choice choice_for(const Measurement& found, const Error& data_error) {
     case Decision::Take: break;
     case Decision::Wait:
       return {OfferOutcome::Failed,
-              "the board cannot use its data to check the model: " + public_data_error(data_error)};
+              "the board cannot use its data to check the model: " + public_data_error(data_error) +
+                  "; if they are gone for good, `signet deploy --force` puts it into use"};
     case Decision::DeclineNoise:
       return declined(found.doubt + "; `signet deploy --force` puts it into use");
     case Decision::DeclineWorse:
@@ -96,6 +97,9 @@ class Chooser {
                         ? judge(own)
                         : Choice{OfferOutcome::Failed, own.error().message};
     choice.left_out = left_out_;
+    const bool has_data = own && own->data != nullptr;
+    choice.awaits_data =
+        in_use_ && !has_data && !choice.unfit && choice.outcome != OfferOutcome::Taken;
     return choice;
   }
 

@@ -50,6 +50,7 @@ struct Choice {
   ModelScore score = {};  ///< of the model that is in use afterwards, on held-out samples
   bool unfit = false;     ///< see BoardModel
   LeftOut left_out = {};
+  bool awaits_data = false;  ///< the board has kept its model, and could not read its data
 };
 
 /// The only way into use. Adapts the candidate if its job says so, compares it with the job's model

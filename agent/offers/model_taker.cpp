@@ -168,23 +168,33 @@ Instant ModelTaker::due() const {
 
 void ModelTaker::turn(Instant now) {
   if (worker_) worker_->complete();
-  if (auto fetched = client_.take_fetched()) consider(*std::move(fetched));
+  if (auto fetched = client_.take_fetched()) {
+    prepare_(fetched->offer.run);
+    if (left_run_) next_report_ = Instant::min();
+    consider(*std::move(fetched), &ModelTaker::decided);
+  }
+  if (auto postponed = client_.take_postponed(now); postponed && idle())
+    consider(*std::move(postponed), &ModelTaker::reconsidered);
   if (!coordinator_offers_) return;
   if (now >= next_report_) report(now, stage(now));
   if (const auto request = client_.next_request(now))
     transport_.send({encode_model_message(*request)});
 }
 
-void ModelTaker::consider(OfferClient::Fetched fetched) {
+void ModelTaker::consider(OfferClient::Fetched fetched, OnResult on_result) {
   SIGNET_CHECK(files_, "the offers have named the agent");
-  prepare_(fetched.offer.run);
-  if (left_run_) next_report_ = Instant::min();
-  worker().post([this, fetched = std::move(fetched), cancelled = cancelled_,
+  worker().post([this, on_result, fetched = std::move(fetched), cancelled = cancelled_,
                  board = OfferedTo{*files_, queue_, load_, config_}]() -> Worker::Completion {
-    return [this, offer = fetched.offer, result = consider_offer(fetched, board, [&] {
-                                           return cancelled->load();
-                                         })] { decided(offer, result); };
+    const OfferResult result = consider_offer(fetched, board, [&] { return cancelled->load(); });
+    return [this, on_result, offer = fetched.offer, result] { (this->*on_result)(offer, result); };
   });
+}
+
+/// The coordinator hears nothing of it.
+void ModelTaker::reconsidered(const ModelOffer& offer, const OfferResult& result) {
+  if (result.choice.awaits_data || result.needs_more) return;
+  log_choice("the model of run " + offer.run_name, result.choice);
+  client_.end_postponed(offer);
 }
 
 void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
@@ -192,8 +202,15 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   const Choice& choice = result.choice;
   log_choice("the model of run " + offer.run_name, choice);
   next_report_ = Instant::min();
-  if (choice.outcome == OfferOutcome::Failed && !result.is_private)
-    return client_.fail(steady_now(), choice.reason);
+  if (result.is_private) {
+    const BoardModel arrival{.job = offer.job, .offer = offer.id, .outcome = OfferOutcome::Private};
+    if (choice.awaits_data)
+      client_.postpone(steady_now(), arrival);
+    else
+      client_.decide(arrival);
+    return save_decisions();
+  }
+  if (choice.outcome == OfferOutcome::Failed) return client_.fail(steady_now(), choice.reason);
   const auto earlier = client_.decisions().find(offer.job);
   BoardModel decision =
       earlier == client_.decisions().end() ? BoardModel{offer.job} : earlier->second;
@@ -210,8 +227,7 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   decision.unfit = choice.unfit;
   decision.left_out_percent = choice.left_out.percent;
   decision.stays_unusual = choice.left_out.lasts;
-  client_.decide(result.is_private ? BoardModel{offer.job, offer.id, OfferOutcome::Private}
-                                   : std::move(decision));
+  client_.decide(std::move(decision));
   save_decisions();
 }
 

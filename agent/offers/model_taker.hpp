@@ -64,7 +64,9 @@ class ModelTaker {
   void use_name(const std::string& name);
   void mend_files(const BoardModels& files);
   Worker& worker();
-  void consider(OfferClient::Fetched fetched);
+  using OnResult = void (ModelTaker::*)(const ModelOffer&, const OfferResult&);
+  void consider(OfferClient::Fetched fetched, OnResult on_result);
+  void reconsidered(const ModelOffer& offer, const OfferResult& result);
   void decided(const ModelOffer& offer, const OfferResult& result);
   void save_decisions() const;
   std::vector<BoardModel> models();

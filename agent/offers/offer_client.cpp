@@ -60,6 +60,7 @@ Instant OfferClient::due() const {
   if (active_) return active_->stage == Stage::Fetching ? active_->request_at : kNever;
   Instant next = kNever;
   for (const ModelOffer& offer : offers_) next = std::min(next, ready_at(offer));
+  for (const auto& [job, one] : postponed_) next = std::min(next, one.retry_at);
   return next;
 }
 
@@ -119,7 +120,32 @@ void OfferClient::decide(BoardModel decision) {
   failures_.erase(decision.offer);
   const std::string job = decision.job;
   decisions_[job] = std::move(decision);
+  postponed_.erase(job);
   active_.reset();
+}
+
+void OfferClient::postpone(Instant now, BoardModel decision) {
+  using offer_client_detail::kRetryFirst;
+  SIGNET_CHECK(active_, "an offer was being considered");
+  const Fetched fetched{active_->offer, active_->job_text, active_->file};
+  decide(std::move(decision));
+  postponed_[fetched.offer.job] = {
+      .fetched = fetched, .retry_at = now + kRetryFirst, .wait = kRetryFirst};
+}
+
+std::optional<OfferClient::Fetched> OfferClient::take_postponed(Instant now) {
+  for (auto& [job, one] : postponed_) {
+    if (active_ || now < one.retry_at) continue;
+    one.wait = std::min(2 * one.wait, offer_client_detail::kRetryLongest);
+    one.retry_at = now + one.wait;
+    return one.fetched;
+  }
+  return std::nullopt;
+}
+
+void OfferClient::end_postponed(const ModelOffer& offer) {
+  std::erase_if(postponed_,
+                [&](const auto& one) { return one.second.fetched.offer.id == offer.id; });
 }
 
 void OfferClient::set_score(const std::string& job, RunId run, const ModelScore& score,

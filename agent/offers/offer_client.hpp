@@ -40,12 +40,18 @@ class OfferClient {
   /// The time of the next request; kNever if there is none to make.
   Instant due() const;
 
-  /// Returns each fetched offer once. One of the next three functions must follow.
+  /// Returns each fetched offer once. fetch_more(), decide(), postpone() or fail() must follow.
   std::optional<Fetched> take_fetched();
   /// Continues the download with the parameters, or after them with the backbone.
   void fetch_more();
   /// `decision` has the id of the offer. The offer is not fetched again.
   void decide(BoardModel decision);
+  /// Like decide(), for a board that must not show that it lacks its data. It keeps the file, and
+  /// take_postponed() returns that after growing waits, while it is the job's last decision.
+  void postpone(Instant now, BoardModel decision);
+  /// Returns nothing while another offer is in progress. The offer stays until end_postponed().
+  std::optional<Fetched> take_postponed(Instant now);
+  void end_postponed(const ModelOffer& offer);
   /// The offer is fetched again: the first time at once, then after waits that grow to an hour.
   void fail(Instant now, std::string reason);
   /// The job's newest offer is fetched again, because its model is gone.
@@ -80,6 +86,12 @@ class OfferClient {
     Duration wait{};
   };
 
+  struct Postponed {
+    Fetched fetched;
+    Instant retry_at;
+    Duration wait{};
+  };
+
   bool is_wanted(const ModelOffer& offer) const;
   Instant ready_at(const ModelOffer& offer) const;
   /// The first wanted offer that is ready; null if there is none.
@@ -87,7 +99,8 @@ class OfferClient {
 
   Decisions decisions_;
   std::vector<ModelOffer> offers_;
-  std::map<std::uint64_t, Failure> failures_;  // by the id of the offer
+  std::map<std::uint64_t, Failure> failures_;   // by the id of the offer
+  std::map<std::string, Postponed> postponed_;  // by job
   std::optional<Download> active_;
   PieceSize piece_;
 };
