@@ -17,8 +17,9 @@ void add_guest_keys(config::KeyTable<AgentConfig>& keys) {
   const auto now = [](config::KeyInfo& info) { info.may_change = true; };
   auto& hot = keys.integer(
       {"guest.too_hot_c",
-       "Pause training when any temperature sensor reaches this limit; resume when all are 5 "
-       "degrees below it. If unset, the limit is 80 and applies only to the sensors of "
+       "Pause training when any temperature sensor reaches this limit; resume, slowly at first, "
+       "when all are 2 degrees below it. If unset, the limit is 80 and applies only to the sensors "
+       "of "
        "single-board computers (such as cpu-thermal), not to those of a PC. 150 disables the "
        "limit.",
        "75"},

@@ -82,8 +82,11 @@ Allowance Guest::judge(Instant now, const BoardState& board) {
 std::string Guest::heat(const BoardState& board) {
   const ThermalZone* zone = hottest(rules_, board);
   const int limit = limit_of(rules_);
-  hot_ =
-      limit < kNeverTooHot && zone != nullptr && zone->celsius >= (hot_ ? limit - kCooler : limit);
+  if (limit >= kNeverTooHot || zone == nullptr) {
+    hot_ = false;
+    return "";
+  }
+  hot_ = hot_ ? zone->celsius > limit - kLessWarm : zone->celsius >= limit;
   return hot_ ? "too hot (" + rounded(zone->celsius) + " C)" : "";
 }
 

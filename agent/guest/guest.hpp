@@ -38,11 +38,11 @@ struct GuestRules {
 /// Deterministic: time and the state of the board are arguments.
 class Guest {
  public:
-  static constexpr int kBoardTooHot = 80;    ///< where a Raspberry Pi begins to throttle
-  static constexpr int kNeverTooHot = 150;   ///< this limit disables the check
-  static constexpr double kCooler = 5;       ///< degrees below the limit to slow, or continue
-  static constexpr double kLessWarm = 2;     ///< further degrees to return to full pace
-  static constexpr double kFuller = 5;       ///< percent above the limit to continue
+  static constexpr int kBoardTooHot = 80;   ///< where a Raspberry Pi begins to throttle
+  static constexpr int kNeverTooHot = 150;  ///< this limit disables the check
+  static constexpr double kCooler = 5;      ///< degrees below the limit to slow
+  static constexpr double kLessWarm = 2;    ///< degrees of cooling that end a pause, or a slow pace
+  static constexpr double kFuller = 5;      ///< percent above the limit to continue
   static constexpr double kLessLoad = 0.75;  ///< part of the limit to continue
   /// Time without an alarm until under-voltage counts as over, because training itself may cause
   /// it.

@@ -47,7 +47,7 @@ TEST_CASE("a board without sensors trains at full pace", "[agent][guest]") {
   CHECK(Guest(GuestRules{}).judge(at(0), {}) == Allowance{});
 }
 
-TEST_CASE("heat slows five degrees below the limit, and pauses from the limit down to there",
+TEST_CASE("heat slows five degrees below the limit, and pauses until it has cooled by two",
           "[agent][guest]") {
   GuestRules rules;
   rules.too_hot_c = 70;
@@ -61,9 +61,10 @@ TEST_CASE("heat slows five degrees below the limit, and pauses from the limit do
   CHECK(why(70) == "too hot (70 C)");
   CHECK(guest.judge(at(0), warm("x", 70)).pace == Pace::Paused);
   CHECK(why(82.4) == "too hot (82 C)");
-  CHECK(why(65) == "too hot (65 C)");
-  CHECK(why(64.9) == "");
+  CHECK(why(68.1) == "too hot (68 C)");
+  CHECK(why(68) == "warm (68 C)");
   CHECK(why(69.9) == "warm (70 C)");
+  CHECK(why(62.9) == "");
 }
 
 TEST_CASE("without a limit of one's own only the zones of boards are too hot, at 80 degrees",
