@@ -276,8 +276,11 @@ void AgentDaemon::report_status() {
   if (steady_now() < next_status_) return;
   next_status_ = steady_now() + kStatusEvery;
   const Traffic traffic = transport_.traffic();
-  log_info("{}; {} votes cast, {} bytes sent, {} bytes received", run_->session().status_line(),
-           earlier_votes_ + run_->session().votes(), traffic.sent, traffic.received);
+  // Between runs, the line would keep the SD card awake, and hide real warnings.
+  const LogLevel level = run_->session().is_in_run() ? LogLevel::Info : LogLevel::Debug;
+  log_at(level, "{}; {} votes cast, {} bytes sent, {} bytes received",
+         run_->session().status_line(), earlier_votes_ + run_->session().votes(), traffic.sent,
+         traffic.received);
 }
 
 }  // namespace signet

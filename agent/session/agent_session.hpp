@@ -65,6 +65,7 @@ class AgentSession {
   const std::optional<Exit>& declined() const { return declined_.why(); }
   /// See Joining::is_idle().
   bool is_idle() const { return joining_.is_idle(); }
+  bool is_in_run() const { return joining_.joined(); }
   /// Sets the number of bytes so far, which the coordinator gets at the end of the run.
   void set_traffic(std::uint64_t sent, std::uint64_t received) { end_.set_traffic(sent, received); }
   /// Sets the values for heartbeats; the caller updates them.
