@@ -1,6 +1,7 @@
 #include "agent/session/joining.hpp"
 
 #include <algorithm>
+#include <bit>
 
 #include "core/data/settings/keys.hpp"
 
@@ -51,7 +52,11 @@ void Joining::send_hello(Instant now, Hello hello) {
   const bool answered = !std::exchange(hello_open_, true);
   const bool refused = answered && !waiting_reason_.empty();
   no_run_ = no_run_ && answered;
-  if (!joined_ && !no_run_ && hello_wait_ > 10 * kHelloFirst)
+  const bool is_overdue = !joined_ && !no_run_ && hello_wait_ > 10 * kHelloFirst;
+  const bool has_same_reason = std::exchange(overdue_reason_, waiting_reason_) == waiting_reason_;
+  if (!is_overdue || !has_same_reason) overdue_hellos_ = 0;
+  // The coordinator may be a laptop that is off for days, so only powers of two are logged.
+  if (is_overdue && std::has_single_bit(++overdue_hellos_))
     out_.note(
         NoteLevel::Warning,
         std::string(refused ? "the coordinator does not admit this board"

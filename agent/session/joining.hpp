@@ -102,6 +102,8 @@ class Joining {
   Instant leaves_at_ = kNever;  // a connection on which no hello is answered
   Duration answer_wait_ = kAnswerFirst;
   Refusals name_taken_, denied_;
+  std::uint64_t overdue_hellos_ = 0;  // in a row, with overdue_reason_
+  std::string overdue_reason_;
   std::string waiting_reason_;
 };
 
