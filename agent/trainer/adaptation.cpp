@@ -17,6 +17,8 @@ namespace signet {
 namespace adaptation_detail {
 
 constexpr std::size_t kStepsMax = 300, kBatch = 64, kClassSamplesMin = 10;
+// Passes over a short log. With more, a forecast learns the weather of those few weeks by heart.
+constexpr std::size_t kPasses = 32, kPassesOfForecast = 4;
 constexpr double kRate = 0.001, kWarmUp = 0.05;
 // The weight decay towards the shared model stands for a prior, as in default_weight_decay().
 constexpr double kPrior = 3, kDecayMax = 0.001;
@@ -82,6 +84,7 @@ class Adapter {
       : samples_(samples),
         cancelled_(cancelled),
         count_(among.empty() ? samples.data.size() : among.size()),
+        passes_(job.data.series.forecasts() ? kPassesOfForecast : kPasses),
         source_(batch_source(job, samples.data, std::move(among))),
         sampler_(job.seed, 0, samples.data.size(), kBatch, std::move(source_.samples)),
         network_(network_of(with_adapted_layers(job.model))),
@@ -132,7 +135,7 @@ class Adapter {
   }
 
   Result<std::vector<float>> train(std::span<const float> shared) {
-    const std::size_t steps = std::clamp<std::size_t>(count_ / 2, 1, kStepsMax);
+    const std::size_t steps = std::clamp<std::size_t>(count_ / (kBatch / passes_), 1, kStepsMax);
     const auto decay =
         static_cast<float>(std::min(kPrior / static_cast<double>(count_), kDecayMax));
     std::vector<float> x(shared.begin(), shared.end());
@@ -151,7 +154,7 @@ class Adapter {
 
   OwnSamples samples_;
   const Cancelled& cancelled_;
-  std::size_t count_;
+  std::size_t count_, passes_;
   BatchSource source_;  // sampler_ takes its samples
   Sampler sampler_;
   Network network_;

@@ -26,9 +26,10 @@ struct OwnSamples {
 /// classifier needs 10 samples of every class, because it would forget the others.
 Status check_adaptation(const Job& job, const Dataset& data);
 
-/// Trains a copy of `shared` ([dimension] of job.model) on all samples: min(300, samples / 2) steps
-/// of Adam with batches of 64. Frozen and local layers stay as they are, and so do all but the last
-/// layer of a classifier. The same arguments give the same bits on one machine.
+/// Trains a copy of `shared` ([dimension] of job.model) on all samples: 32 passes, or four for a
+/// forecast, but at most 300 steps of Adam with batches of 64. Frozen and local layers stay as they
+/// are, and so do all but the last layer of a classifier. The same arguments give the same bits on
+/// one machine.
 ///
 /// Fails like check_adaptation(); with Corrupt if the samples cannot be read, or if the copy is not
 /// finite or fits them clearly worse than `shared`; and with Unavailable if it was cancelled.
