@@ -162,7 +162,7 @@ void Predictor::add_trivial_answers(const T* sample) {
   for (std::size_t output = 0; output < earlier_.size(); ++output) {
     const auto last = static_cast<float>(sample[output % targets]);
     const auto value_of = [&](std::optional<std::size_t> input) {
-      const float change = input ? clipped(*input, static_cast<float>(sample[*input])) : 0;
+      const float change = input ? static_cast<float>(sample[*input]) : 0;
       return std::isnan(change) ? last : last + change;
     };
     predictions_.last_values.push_back(last);

@@ -70,7 +70,7 @@ class WildValues(LogCase):
                     free = self.signet("predict", self.without_limits(f"{model}.safetensors"), f"boards/{board}.csv")
                     self.assertTrue(done.stdout == free.stdout)
 
-    def test_a_spike_of_the_target_spoils_no_later_forecast_and_a_new_level_is_followed(self):
+    def test_a_spike_of_the_target_returns_only_a_day_later_and_a_new_level_is_followed(self):
         def table(path, change):
             self.write_table(path, ["time", "t"], [(at(m), celsius(m) + change(m)) for m in range(0, 28800, 30)])
 
@@ -80,8 +80,20 @@ class WildValues(LogCase):
         self.init("boards/a.csv", *FORECAST, "--agents", "1")
         self.train(200)
         far = [row["time"] for row in self.predict("m.a.safetensors", "spike.csv") if abs(float(row["t"]) - 18) > 30]
-        self.assertEqual(far, [at(14400).isoformat()])
+        self.assertEqual(far, [at(14400).isoformat(), at(14400 + 1440 - 120).isoformat()])
         self.assertAlmostEqual(float(self.predict("m.a.safetensors", "level.csv")[-1]["t"]), 1018, delta=30)
+
+    def test_a_new_nightly_load_is_forecast_by_the_measured_values_of_yesterday(self):
+        def watts(minute, charger):
+            return celsius(minute) + charger * (60 <= minute % 1440 < 240)
+
+        minutes = range(0, 28800, 30)
+        for path, charger in ("boards/a.csv", 0), ("later.csv", 7000):
+            self.write_table(path, ["time", "t"], [(at(m), watts(m, charger)) for m in minutes])
+        self.init("boards/a.csv", *FORECAST, "--agents", "1")
+        self.train(200)
+        for row, minute in zip(self.predict("m.a.safetensors", "later.csv")[-48:], minutes[-48:]):
+            self.assertAlmostEqual(float(row["t"]), watts(minute + 120, 7000), delta=30)
 
     def test_onnx_clips_like_the_library(self):
         try:
