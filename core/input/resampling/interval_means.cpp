@@ -72,9 +72,12 @@ std::int64_t IntervalMeans::start_of(std::int64_t ms) const {
 /// readings of the repeated hour count as coming at once.
 bool IntervalMeans::is_far(std::int64_t ms) const {
   constexpr std::int64_t kSilentIntervalsMax = 10'000;
+  // A silence that ends all states gives no rows. An export may end with the states at its
+  // download.
+  const std::int64_t longest_ms =
+      rules_.renews_states ? rules_.hold_ms : std::max(rules_.hold_ms, kMsPerHour * 24 * 31);
   const std::int64_t silence_ms =
-      std::clamp(std::max(rules_.hold_ms, kMsPerHour * 24 * 31), 5 * rules_.interval_ms,
-                 kSilentIntervalsMax * rules_.interval_ms);
+      std::clamp(longest_ms, 5 * rules_.interval_ms, kSilentIntervalsMax * rules_.interval_ms);
   return ms < now_ms_ - kMsPerHour || ms > now_ms_ + silence_ms;
 }
 
