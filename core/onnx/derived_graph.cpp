@@ -94,21 +94,42 @@ DerivedGraph add_changes(GraphWriter& graph, const DataSpec& data,
   return {{columns.size(), 1, rows}, targets};
 }
 
+/// The largest size that an input had in the training; a small one if that is not known.
+float usual_size(const TrainedRange& range) {
+  constexpr float kOfUnknown = 10;
+  const float size = std::max(std::abs(range.low), std::abs(range.high));
+  return std::isfinite(size) ? size : kOfUnknown;
+}
+
+/// Clips from below if `side` is -1, and from above if it is 1.
+///
+/// Infinite or huge limits would ruin a static quantisation. An input that is never clipped gets a
+/// limit that moves with it instead: its own size plus usual_size(). Limits are computed values in
+/// any case, because OpenCV compares no others.
+void add_limit(GraphWriter& graph, const std::vector<TrainedRange>& ranges,
+               const std::vector<std::size_t>& shape, float side) {
+  std::vector<float> slopes, negated;
+  for (const TrainedRange& range : ranges) {
+    const float limit = side < 0 ? range.clip_low : range.clip_high;
+    const bool bypasses = std::isinf(limit);
+    slopes.push_back(bypasses ? side : 0);
+    negated.push_back(bypasses ? -side * usual_size(range) : -limit);
+  }
+  if (std::ranges::count(slopes, 0.0F) == 0) return;
+  // ONNX Runtime rounds the operands of Mul and Add, so neither the values nor the limits are such.
+  const std::string values = graph.current();
+  graph.add("Abs");
+  graph.add("Mul", {graph.constant(values + "_slopes", shape, slopes)});
+  graph.add("Sub", {graph.constant(values + "_limits", shape, negated)});
+  graph.add(side < 0 ? "Max" : "Min", {values});
+}
+
 }  // namespace derived_graph_detail
 
 void add_clipping(GraphWriter& graph, const std::vector<TrainedRange>& ranges,
                   const std::vector<std::size_t>& shape) {
-  for (const auto& [op, end] :
-       {std::pair("Max", &TrainedRange::clip_low), std::pair("Min", &TrainedRange::clip_high)}) {
-    std::vector<float> limits(ranges.size());
-    std::ranges::transform(ranges, limits.begin(), end);
-    if (std::ranges::all_of(limits, [](float limit) { return std::isinf(limit); })) continue;
-    // OpenCV compares only computed values of equal shape, so the limits are added to zeros.
-    const std::string values = graph.current();
-    graph.add("Sub", {values});
-    graph.add("Add", {graph.constant(values + "_limits", shape, limits)});
-    graph.add(op, {values});
-  }
+  derived_graph_detail::add_limit(graph, ranges, shape, -1);
+  derived_graph_detail::add_limit(graph, ranges, shape, 1);
 }
 
 DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
