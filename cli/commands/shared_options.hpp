@@ -42,4 +42,8 @@ class OverrideOptions {
 /// The arguments that name a trained model.
 void add_model_options(Command& command, std::string& model, std::optional<std::string>& job);
 
+/// The seconds of a text such as "7d". If it is invalid, appends a line to `errors`.
+std::optional<std::int64_t> parse_age(const std::string& option, std::string_view text,
+                                      std::string& errors);
+
 }  // namespace signet

@@ -9,6 +9,7 @@
 #include "cli/orders.hpp"
 #include "cli/run_waiting.hpp"
 #include "coordinator/control/model_answers.hpp"
+#include "coordinator/control/protocol.hpp"
 #include "coordinator/model/given_model.hpp"
 #include "core/base/error.hpp"
 #include "core/base/random.hpp"
@@ -26,6 +27,7 @@ struct StartCommand {
   JobOverrides overrides;
   bool wait = false, fresh = false;
   Asked asked;
+  std::optional<std::int64_t> overdue_after_s;
 };
 
 // Limits the search in a folder whose symbolic links form a circle.
@@ -86,18 +88,29 @@ class Starter {
   explicit Starter(CoordinatorLink coordinator) : coordinator_(std::move(coordinator)) {}
 
   /// Returns the number of the run.
-  Result<std::uint64_t> start(const BeginUpload& begin, const RunRequest& request,
+  Result<std::uint64_t> start(const BeginUpload& begin, StartRun run,
                               std::span<const Upload> uploads) {
     const auto upload = order(begin, read_number);
     if (!upload) return upload.error();
     for (const Upload& file : uploads)
       if (auto sent = send_file(*upload, file); !sent) return sent.error();
-    return order(StartRun{*upload, request}, read_number);
+    run.upload = *upload;
+    auto number = order(run, read_number);
+    if (number && run.overdue_after_s > 0 && ignores_ages())
+      log_warning("the coordinator is too old for --overdue-after; upgrade signet-coordinator");
+    return number;
   }
   /// True if start() has failed because of another run or upload.
   bool was_busy() const { return busy_; }
 
  private:
+  bool ignores_ages() const {
+    const auto status = coordinator_.ask(status_question(), read_status);
+    return status && std::ranges::none_of(status->jobs, [](const JobHealth& job) {
+             return job.overdue_after_s > 0;
+           });
+  }
+
   template <typename Read>
   auto order(const RunOrder& order, Read read) -> decltype(read(std::string())) {
     const auto answer = coordinator_.ask(run_order_text(order));
@@ -134,7 +147,7 @@ bool is_too_old(const CoordinatorLink& coordinator) {
 
 /// Repeats the start while the coordinator is busy, also if it is restarted meanwhile. The waits
 /// are random and grow, so that two commands do not interrupt each other's uploads for ever.
-ExitCode start_and_wait(const Asked& asked, const std::string& job, const RunRequest& request,
+ExitCode start_and_wait(const Asked& asked, const std::string& job, const StartRun& run,
                         std::span<const Upload> uploads) {
   Rng random(static_cast<std::uint64_t>(steady_now().time_since_epoch().count()));
   std::optional<Instant> busy_at;
@@ -149,7 +162,7 @@ ExitCode start_and_wait(const Asked& asked, const std::string& job, const RunReq
                            {ErrorKind::Denied,
                             "the coordinator is too old for --wait; upgrade signet-coordinator"});
       Starter starter(*coordinator);
-      const auto number = starter.start({job}, request, uploads);
+      const auto number = starter.start({job}, run, uploads);
       if (number) {
         log_info("run {} has started; waiting for it to end", *number);
         return wait_for_run(asked, *number);
@@ -174,10 +187,11 @@ ExitCode run_start(const StartCommand& command) {
     if (uploads.size() == request->files.size())
       return failed_with(ExitCode::Data, {ErrorKind::Missing, "--data: " + data + " has no files"});
   }
-  if (command.wait) return start_and_wait(command.asked, job, *request, uploads);
+  const StartRun run{.request = *request, .overdue_after_s = command.overdue_after_s};
+  if (command.wait) return start_and_wait(command.asked, job, run, uploads);
   const auto coordinator = connect_to(command.asked);
   if (!coordinator) return asking_failed(coordinator.error());
-  const auto number = Starter(*coordinator).start({}, *request, uploads);
+  const auto number = Starter(*coordinator).start({}, run, uploads);
   return number ? show_run_number(*number, "started", command.asked.json)
                 : not_done(number.error());
 }
@@ -186,10 +200,15 @@ struct StartOptions {
   StartCommand command;
   OverrideOptions overrides;
   AskingOptions asking;
+  std::optional<std::string> overdue_after;
 
   StartCommand checked(std::string& errors) {
     command.asked = asking.checked(errors);
     command.overrides = overrides.checked(errors);
+    if (overdue_after == "0")
+      command.overdue_after_s = 0;
+    else if (overdue_after)
+      command.overdue_after_s = parse_age("--overdue-after", *overdue_after, errors);
     return command;
   }
 };
@@ -211,6 +230,9 @@ void add_start_command(CommandLine& line) {
       "or a backup was restored)");
   command.flag("--fresh", options->command.fresh,
                "Train a new model, even if the job would continue its last one");
+  command.option("--overdue-after", options->overdue_after, "AGE",
+                 "The job needs attention if no run begins for this long, such as 8d, or never "
+                 "with 0; default: the job's saved age");
   options->overrides.add_to(command);
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet start job.toml --agents 3", "sudo signet start job.toml --wait"});

@@ -1,4 +1,3 @@
-#include <charconv>
 #include <string_view>
 
 #include "cli/commands/commands.hpp"
@@ -73,22 +72,6 @@ ExitCode run_token(const FleetCommand& command) {
   return list_tokens(*coordinator, command.asked.json);
 }
 
-/// The seconds of a time such as "7d"; none if it is invalid or too long for a token.
-std::optional<std::int64_t> token_life_of(std::string_view text) {
-  constexpr std::int64_t kMinute = 60, kHour = 60 * kMinute, kDay = 24 * kHour;
-  std::int64_t count = 0;
-  const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), count);
-  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-  for (const auto& [name, length] : {std::pair<std::string_view, std::int64_t>{"s", 1},
-                                     {"m", kMinute},
-                                     {"h", kHour},
-                                     {"d", kDay},
-                                     {"w", 7 * kDay}})
-    if (code == std::errc() && text == name && count >= 1 && count <= kTokenLifeMaxS / length)
-      return count * length;
-  return std::nullopt;
-}
-
 void read_token_limits(const std::optional<std::string>& uses,
                        const std::optional<std::string>& expires, MakeToken& order,
                        std::string& errors) {
@@ -101,14 +84,7 @@ void read_token_limits(const std::optional<std::string>& uses,
     append_line(errors,
                 "--name: is for one board and cannot be combined with --uses; name each board with "
                 "`signet-agent join --name`");
-  if (!expires) return;
-  order.expires_in_s = token_life_of(*expires);
-  if (!order.expires_in_s)
-    append_line(
-        errors,
-        "--expires: " + quoted_text(*expires) +
-            " is not allowed; give a whole number and a unit (s, m, h, d or w), such as 7d; the "
-            "maximum is 3650 days");
+  if (expires) order.expires_in_s = parse_age("--expires", *expires, errors);
 }
 
 struct TokenOptions {

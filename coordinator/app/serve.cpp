@@ -6,6 +6,7 @@
 #include "coordinator/app/served_runs.hpp"
 #include "coordinator/runs/run_folders.hpp"
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 
@@ -70,11 +71,13 @@ class Server final : public RunSource {
   std::optional<std::string> carry_out(const ResumeRun& order);
   std::optional<std::string> carry_out(const DeployRun& order);
   std::optional<std::string> carry_out(const ForgetBoard& order);
+  std::optional<std::string> carry_out(const RetireJob& order);
 
   Service& service_;
   const RunFolders& folders_;
   std::optional<Run> run_;
-  RunRequest request_, ordered_request_;  // of run_, and of the last order
+  RunRequest request_, ordered_request_;       // of run_, and of the last order
+  std::optional<std::int64_t> ordered_age_s_;  // see StartRun
   std::unique_ptr<RunArchive::Reservation> reserved_;
   std::uint64_t uploads_ = 0, upload_ = 0;  // their count, and the current one or 0
   EarlierRuns earlier_;                     // for the worker, while a new run opens
@@ -197,7 +200,10 @@ void Server::opened(const OpenRun& action, std::uint64_t number) {
   log_info("{}: job '{}', in {}", run_name(number), run_->job.name, run_->folder);
   loop_.view().set_problem("");
   runs_.list(entry_of(*run_));
-  if (action.ordered) service_.operators().answer_waiting(number_answer(number));
+  if (action.ordered) {
+    service_.models().note_start(run_->job.name, ordered_age_s_);
+    service_.operators().answer_waiting(number_answer(number));
+  }
   loop_.opened(number, *run_);
 }
 
@@ -279,6 +285,7 @@ std::optional<std::string> Server::carry_out(const StartRun& order) {
   if (upload_ == 0 || order.upload != upload_) return busy_answer(kOtherUpload);
   upload_ = 0;
   ordered_request_ = order.request;
+  ordered_age_s_ = order.overdue_after_s;
   loop_.life().start(0);
   return std::nullopt;
 }
@@ -314,6 +321,7 @@ std::optional<std::string> Server::carry_out(const ResumeRun& order) {
   }
   if (order.rounds) request->overrides.rounds = order.rounds;
   ordered_request_ = *std::move(request);
+  ordered_age_s_.reset();
   loop_.life().start(number);
   return std::nullopt;
 }
@@ -324,10 +332,13 @@ std::optional<std::string> Server::carry_out(const DeployRun& order) {
     return refusal(run_name(order.number) + " is in progress; wait for it to end, or stop it");
   const auto reserved = runs_.reserve(order.number);
   const Status offered = deploy(folders_, order, service_.models());
-  if (const RunResult* listed = runs_.find(order.number);
-      offered && listed != nullptr && !listed->withheld.empty())
-    runs_.refresh(order.number);
-  return offered ? order_done() : order_failed(offered.error());
+  if (!offered) return order_failed(offered.error());
+  const RunResult* listed = runs_.find(order.number);
+  if (listed == nullptr) return order_done();
+  const JobRecord* job = service_.models().deployments().job(listed->job);
+  if (job != nullptr && order.number < job->good_run) service_.models().note_rollback(listed->job);
+  if (!listed->withheld.empty()) runs_.refresh(order.number);
+  return order_done();
 }
 
 std::optional<std::string> Server::carry_out(const ForgetBoard& order) {
@@ -343,6 +354,22 @@ std::optional<std::string> Server::carry_out(const ForgetBoard& order) {
            order.job.empty() ? "any job" : order.job);
   if (affects_run) loop_.dispatch(BoardReleased{order.name});
   return forgotten_answer(*forgotten);
+}
+
+std::optional<std::string> Server::carry_out(const RetireJob& order) {
+  if (loop_.life().has_order()) return busy();
+  const bool has_runs =
+      !order.job.empty() && std::ranges::count(runs_.all(), order.job, &RunResult::job) > 0;
+  if (!has_runs && !service_.models().deployments().has_heard_of(order.job))
+    return refusal("there is no job " + quoted_text(order.job) +
+                   "; `signet status` has the names of the jobs");
+  if (loop_.life().has_run_of(order.job))
+    return refusal("a run of " + quoted_text(order.job) +
+                   " is in progress; wait for it to end, or stop it with `signet stop`");
+  if (auto retired = service_.models().retire(order.job); !retired)
+    return order_failed(retired.error());
+  log_info("job '{}' is retired", order.job);
+  return order_done();
 }
 
 std::optional<Failure> open_service(Service& service, const RunFolders& folders) {

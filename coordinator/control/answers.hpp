@@ -59,6 +59,8 @@ struct JobHealth {
   std::vector<std::string> odd = {};      ///< data far from those of the others
   std::vector<std::string> stale = {};    ///< their logs no longer grow
   std::vector<JobProblem> problems = {};  ///< the worst first
+  std::string deployed_run = {};     ///< the run last offered to all; not good_run after a rollback
+  std::int64_t overdue_after_s = 0;  ///< see JobSchedule
 };
 
 /// State of the run.
@@ -122,7 +124,8 @@ struct StatusAnswer {
   std::string withheld;                     ///< why its model was not offered; usually ""
   std::string continued;                    ///< the run whose model it trains further; "": none
   ModelOutcome model_outcome = {};
-  std::string offered_model;  ///< the file that boards get: `model` or `best_model`
+  std::string offered_model;              ///< the file that boards get: `model` or `best_model`
+  std::vector<std::string> retired_jobs;  ///< which `jobs` leaves out
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;

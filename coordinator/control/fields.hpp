@@ -87,6 +87,7 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("continued", a.continued);
   visit.later("model_outcome", a.model_outcome);
   visit.later("offered_model", a.offered_model);
+  visit.later("retired_jobs", a.retired_jobs);
 }
 
 template <typename Answer, typename Visit>
@@ -109,6 +110,8 @@ void each_health_field(Answer& a, Visit&& visit) {
   visit("odd", a.odd);
   visit("stale", a.stale);
   visit.later("problems", a.problems);
+  visit.later("deployed_run", a.deployed_run);
+  visit.later("overdue_after_s", a.overdue_after_s);
 }
 
 template <typename Answer, typename Visit>

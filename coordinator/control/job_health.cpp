@@ -60,6 +60,11 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                         true,
                         "Free some space on the coordinator's disk, and check that its folder can "
                         "be written. It tries again by itself."});
+  const bool is_current = facts.status.job == name && (is_open(facts.status.state) ||
+                                                       facts.status.state == RunStatus::Starting);
+  const JobSchedule schedule = facts.deployments.schedule(name);
+  if (schedule.is_overdue(facts.time) && !is_current && runs.waiting == nullptr)
+    problems.push_back(problem_of_timer(name, facts.time - schedule.started));
   for (const auto& [kind, affected] : boards)
     problems.push_back(problem_of_boards(kind, affected, name, facts.deployments));
   if (job != nullptr && !job->last.alike_classes.empty())
@@ -92,6 +97,11 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
                   time_text(static_cast<double>(facts.time) - static_cast<double>(job->good_time)) +
                   " ago (run " + health.good_run + ")";
   }
+  health.overdue_after_s = facts.deployments.schedule(name).overdue_after_s;
+  health.deployed_run = facts.deployments.deployed_run(name);
+  if (!health.deployed_run.empty() && !health.good_run.empty() &&
+      health.deployed_run != health.good_run)
+    health.text += ", but rolled back to run " + health.deployed_run;
   for (const JobProblem& problem : health.problems)
     if (problem.kind != Problem::NotInLastRun && problem.kind != Problem::Declined &&
         (problem.kind != Problem::Inaccurate || problem.needs_action))
@@ -109,7 +119,8 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
 
 std::vector<JobHealth> job_health(const HealthFacts& facts) {
   std::vector<JobHealth> jobs;
-  for (const auto& [name, runs] : runs_by_job(facts)) jobs.push_back(health_of(facts, name, runs));
+  for (const auto& [name, runs] : runs_by_job(facts))
+    if (!facts.deployments.schedule(name).is_retired) jobs.push_back(health_of(facts, name, runs));
   return jobs;
 }
 

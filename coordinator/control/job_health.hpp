@@ -23,7 +23,8 @@ struct HealthFacts {
   bool disk_is_full = false;  ///< that of the coordinator
 };
 
-/// The health of each job that has a numbered run, sorted by name. Cost: O(boards) for each job.
+/// The health of each job that has a numbered run and is not retired, sorted by name. Cost:
+/// O(boards) for each job.
 std::vector<JobHealth> job_health(const HealthFacts& facts);
 
 }  // namespace signet

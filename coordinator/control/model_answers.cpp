@@ -143,6 +143,7 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
   }
   for (auto& [job, model] : jobs)
     if (const SavedOffer* offer = deployments.held_back(job, board)) set_held_back(*offer, model);
+  std::erase_if(jobs, [&](const auto& one) { return deployments.schedule(one.first).is_retired; });
   // Such an agent may have models of jobs that are not known here.
   if (jobs.empty() && known.support != ModelSupport::Offers)
     set_unanswered(known.support, jobs[""]);

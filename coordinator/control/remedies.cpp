@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "coordinator/control/words.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "core/data/names.hpp"
 #include "core/wire/reasons.hpp"
@@ -178,6 +179,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::BadRun:
     case Problem::WaitsForBoards:
     case Problem::AlikeClasses:
+    case Problem::Overdue:
     case Problem::CannotSave: break;
   }
   return {to_string(kind)};
@@ -246,6 +248,19 @@ Words of_failed(const RunResult& run, const JobRecord* job, bool boards_have_rem
           "signet runs"};
 }
 
+Words of_run(const RunResult& run, const Deployments& deployments, bool boards_have_remedy) {
+  const JobRecord* job = deployments.job(run.job);
+  if (job != nullptr && std::to_string(job->last.number) != run.id) job = nullptr;
+  const std::string name = "run " + run.id;
+  if (run.state == RunStatus::Failed) return of_failed(run, job, boards_have_remedy);
+  if (run.withheld.empty())
+    return {name + " gave no useful model",
+            "Give the boards more data, or change the job as the run's warning says. Then start it "
+            "again."};
+  if (job == nullptr) return {name + " is withheld", "Start the job again."};
+  return of_withheld(name, withholding_of(deployments, run.job), *job, boards_have_remedy);
+}
+
 }  // namespace remedies_detail
 
 JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::string& name,
@@ -262,20 +277,28 @@ JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
     return one.first >= Problem::Absent && one.first <= Problem::MissesRuns &&
            !one.second.urgent.empty();
   });
-  const JobRecord* job = deployments.job(run.job);
-  if (job != nullptr && std::to_string(job->last.number) != run.id) job = nullptr;
-  const std::string name = "run " + run.id;
-  auto [cause, remedy, command] =
-      run.state == RunStatus::Failed ? of_failed(run, job, boards_have_remedy)
-      : run.withheld.empty()         ? Words{name + " gave no useful model",
-                                     "Give the boards more data, or change the job as the run's "
-                                             "warning says. Then start it again."}
-      : job == nullptr
-          ? Words{name + " is withheld", "Start the job again."}
-          : of_withheld(name, withholding_of(deployments, run.job), *job, boards_have_remedy);
+  auto [cause, remedy, command] = of_run(run, deployments, boards_have_remedy);
   const bool needs_action = boards_have_remedy || !remedy.empty();
-  return {Problem::BadRun, std::move(cause),  {},
-          needs_action,    std::move(remedy), std::move(command)};
+  const JobRecord* job = deployments.job(run.job);
+  if (needs_action && (job == nullptr || job->good_run == 0)) {
+    const std::string retire =
+        "If the job was a mistake, run `signet retire" + arguments({run.job}) + "`.";
+    remedy = remedy.empty() ? retire : retire + " Otherwise: " + remedy;
+  }
+  return {.kind = Problem::BadRun,
+          .text = std::move(cause),
+          .needs_action = needs_action,
+          .remedy = std::move(remedy),
+          .command = std::move(command)};
+}
+
+JobProblem problem_of_timer(const std::string& name, std::int64_t silence_s) {
+  return {.kind = Problem::Overdue,
+          .text = "no run has begun for " + time_text(static_cast<double>(silence_s)),
+          .remedy =
+              "Check the timer or the cron line that starts the job. This shows the packaged timer "
+              "and its last error",
+          .command = "systemctl status signet-retrain@" + name + ".timer signet-retrain@" + name};
 }
 
 }  // namespace signet

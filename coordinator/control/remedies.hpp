@@ -17,4 +17,7 @@ JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::
 JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
                           const std::map<Problem, Affected>& boards);
 
+/// The problem of a job that has begun no run for `silence_s`, which is too long.
+JobProblem problem_of_timer(const std::string& name, std::int64_t silence_s);
+
 }  // namespace signet

@@ -34,6 +34,11 @@ std::string text_of(const ForgetBoard& order) {
   json["job"] = order.job;
   return print_json(json);
 }
+std::string text_of(const RetireJob& order) {
+  Json json = head("retire");
+  json["job"] = order.job;
+  return print_json(json);
+}
 std::string text_of(const UploadPart& order) {
   Json json = head("file");
   json["upload"] = order.upload;
@@ -44,6 +49,7 @@ std::string text_of(const UploadPart& order) {
 std::string text_of(const StartRun& order) {
   Json json = head("start");
   json["upload"] = order.upload;
+  if (order.overdue_after_s) json["overdue_after_s"] = *order.overdue_after_s;
   each_request_field(order.request, FieldWriter{json});
   return print_json(json);
 }
@@ -95,6 +101,8 @@ Result<RunOrder> read_start(const Json& json) {
   FieldReader reader{json, ""};
   reader("upload", start.upload);
   each_request_field(start.request, reader);
+  reader.later("overdue_after_s", start.overdue_after_s);
+  if (start.overdue_after_s.value_or(0) < 0) reader.wrong = "overdue_after_s";
   if (reader.wrong.empty() && start.request.files.empty()) reader.wrong = "files";
   return checked(reader, std::move(start));
 }
@@ -130,6 +138,13 @@ Result<RunOrder> read_forget(const Json& json) {
   reader("name", forget.name);
   reader.later("job", forget.job);
   return checked(reader, forget);
+}
+
+Result<RunOrder> read_retire(const Json& json) {
+  RetireJob retire;
+  FieldReader reader{json, ""};
+  reader("job", retire.job);
+  return checked(reader, retire);
 }
 
 std::string file_name(const std::string& path) {
@@ -178,6 +193,7 @@ std::optional<Result<RunOrder>> read_run_order(std::string_view question) {
   if (ask == "stop") return Result<RunOrder>(RunOrder{StopRun{}});
   if (ask == "resume") return run_orders_detail::read_resume(json);
   if (ask == "deploy") return run_orders_detail::read_deploy(json);
+  if (ask == "retire") return run_orders_detail::read_retire(json);
   if (ask == "forget") return run_orders_detail::read_forget(json);
   return std::nullopt;
 }

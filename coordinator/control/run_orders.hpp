@@ -23,6 +23,8 @@ namespace signet {
 //   {"version": 1, "ask": "resume", "number": 0, "rounds": null}     answered with {"number": RUN}
 //   {"version": 1, "ask": "deploy", "number": 3, "boards": [], "force": false}   answered with {}
 //   {"version": 1, "ask": "forget", "name": "attic", "job": ""}      answered with Forgotten
+//   {"version": 1, "ask": "retire", "job": "rooms"}                  answered with {}
+// "start" may also have "overdue_after_s".
 
 /// The arguments of `signet start`, which are kept with the run. Paths are those of the operator.
 struct RunRequest {
@@ -59,6 +61,7 @@ struct UploadPart {
 struct StartRun {
   std::uint64_t upload = 0;
   RunRequest request;
+  std::optional<std::int64_t> overdue_after_s = {};  ///< see JobSchedule; none: as before
 };
 struct StopRun {};
 struct ResumeRun {
@@ -77,6 +80,10 @@ struct ForgetBoard {
   std::string name;
   std::string job = {};  ///< "": of all jobs
 };
+/// Leaves a job out of all reports until its next run.
+struct RetireJob {
+  std::string job;
+};
 struct Forgotten {
   std::vector<std::string> classes = {};   ///< that only this board had, and whose loss is accepted
   std::vector<std::string> withheld = {};  ///< last runs that have lost further classes
@@ -87,8 +94,8 @@ std::string forgotten_answer(const Forgotten& forgotten);
 /// Fails like read_status().
 Result<Forgotten> read_forgotten(std::string_view answer);
 
-using RunOrder =
-    std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun, DeployRun, ForgetBoard>;
+using RunOrder = std::variant<BeginUpload, UploadPart, StartRun, StopRun, ResumeRun, DeployRun,
+                              ForgetBoard, RetireJob>;
 
 std::string run_order_text(const RunOrder& order);
 /// Returns nothing if the text is no such order. Fails with Malformed if the order is invalid.

@@ -81,6 +81,23 @@ void each_finished_field(Run& r, Visit&& visit) {
   visit.later("unmeasured", r.classes.unmeasured);
 }
 
+template <typename Name, typename Schedule, typename Visit>
+void each_schedule_field(Name& job, Schedule& s, Visit&& visit) {
+  visit("job", job);
+  visit("overdue_after_s", s.overdue_after_s);
+  visit("started", s.started);
+  visit("is_retired", s.is_retired);
+}
+
+bool read_schedule(const Json& json, DeploymentRecord& record) {
+  std::string job;
+  JobSchedule schedule;
+  FieldReader reader{json, ""};
+  each_schedule_field(job, schedule, reader);
+  record.schedules[job] = schedule;
+  return reader.wrong.empty();
+}
+
 // "boards" has these numbers, which are all that releases up to 0.5 read and write.
 constexpr unsigned kPresent = 0, kOdd = 1, kAbsent = 2;
 
@@ -220,12 +237,16 @@ std::string deployments_text(const DeploymentRecord& record) {
   for (const SavedOffer& offer : record.offers)
     each_offer_field(offer, FieldWriter{offers.emplace_back(Json::object())});
   for (const auto& [name, board] : record.boards) boards.push_back(json_of(name, board));
+  Json schedules = Json::array();
+  for (const auto& [job, schedule] : record.schedules)
+    each_schedule_field(job, schedule, FieldWriter{schedules.emplace_back(Json::object())});
   return print_json(Json{{"version", saved_deployments_detail::kVersion},
                          {"last_id", record.last_id},
                          {"revocations", record.revocations},
                          {"offers", std::move(offers)},
                          {"boards", std::move(boards)},
-                         {"jobs", std::move(jobs)}}) +
+                         {"jobs", std::move(jobs)},
+                         {"schedules", std::move(schedules)}}) +
          "\n";
 }
 
@@ -245,6 +266,8 @@ Result<DeploymentRecord> read_deployments(std::string_view text) {
       read_each(json, "offers",
                 [&](const Json& one) { return read_offer(one, record.offers.emplace_back()); }) &&
       read_each(json, "boards", [&](const Json& one) { return read_board(one, record); }) &&
+      (!json.contains("schedules") ||
+       read_each(json, "schedules", [&](const Json& one) { return read_schedule(one, record); })) &&
       (!json.contains("jobs") ||
        read_each(json, "jobs", [&](const Json& one) { return read_job(one, record); }));
   if (whole) return record;

@@ -99,6 +99,7 @@ enum class Problem {
   BadRun,          ///< the last run has failed, is withheld, or gave no useful model
   WaitsForBoards,  ///< the first run has not begun
   CannotSave,      ///< the coordinator cannot write its files
+  Overdue,         ///< no run has begun for longer than the owner expects
   Failed,          ///< the board could not take a model
   Absent,          ///< it is not connected
   // It is connected, and has missed the last run for this reason:
@@ -122,31 +123,13 @@ enum class Problem {
   OlderAgent,
   Inaccurate,  ///< the trivial answer is clearly better than the model in use
 };
-inline constexpr std::array kProblemWords{"",
-                                          "bad_run",
-                                          "waits_for_boards",
-                                          "cannot_save",
-                                          "failed",
-                                          "absent",
-                                          "no_trainer",
-                                          "unfit_data",
-                                          "shrunken_log",
-                                          "too_slow",
-                                          "paused",
-                                          "misses_runs",
-                                          "not_in_last_run",
-                                          "not_in_model",
-                                          "odd_data",
-                                          "alike_classes",
-                                          "slow_rows",
-                                          "no_new_data",
-                                          "lasting_anomaly",
-                                          "shared_key",
-                                          "no_model",
-                                          "not_arrived",
-                                          "declined",
-                                          "older_agent",
-                                          "inaccurate"};
+inline constexpr std::array kProblemWords{
+    "",           "bad_run",       "waits_for_boards", "cannot_save",     "overdue",
+    "failed",     "absent",        "no_trainer",       "unfit_data",      "shrunken_log",
+    "too_slow",   "paused",        "misses_runs",      "not_in_last_run", "not_in_model",
+    "odd_data",   "alike_classes", "slow_rows",        "no_new_data",     "lasting_anomaly",
+    "shared_key", "no_model",      "not_arrived",      "declined",        "older_agent",
+    "inaccurate"};
 
 using StateWords = std::span<const char* const>;
 inline StateWords words_of(RunStatus /*any*/) {

@@ -177,6 +177,33 @@ Result<Forgotten> ModelServer::forget(const std::string& board, const std::strin
   return forgotten;
 }
 
+void ModelServer::set_schedule(const std::string& job, const JobSchedule& schedule) {
+  const JobSchedule before = deployments_.schedule(job);
+  deployments_.set_schedule(job, schedule);
+  if (deployments_.schedule(job) == before) return;
+  changed_ = true;
+  save_reports(steady_now(), true);
+}
+
+void ModelServer::note_start(const std::string& job, std::optional<std::int64_t> overdue_after_s) {
+  const std::int64_t saved = deployments_.schedule(job).overdue_after_s;
+  set_schedule(job, {.overdue_after_s = overdue_after_s.value_or(saved), .started = unix_time()});
+}
+
+void ModelServer::note_rollback(const std::string& job) {
+  JobSchedule schedule = deployments_.schedule(job);
+  schedule.started = 0;
+  set_schedule(job, schedule);
+}
+
+Status ModelServer::retire(const std::string& job) {
+  Deployments changed = deployments_;
+  changed.set_schedule(job, {.is_retired = true});
+  if (auto saved = save(changed); !saved) return saved;
+  deployments_ = std::move(changed);
+  return {};
+}
+
 void ModelServer::drop_missing_files() {
   std::set<std::string> runs;
   for (const SavedOffer& one : deployments_.record().offers)

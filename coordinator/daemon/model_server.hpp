@@ -47,6 +47,12 @@ class ModelServer {
   }
   /// See Deployments::forget(). Fails with Missing, or like offer().
   Result<Forgotten> forget(const std::string& board, const std::string& job);
+  /// A run of the job has begun, which ends its retirement. Without an age, it keeps the saved one.
+  void note_start(const std::string& job, std::optional<std::int64_t> overdue_after_s);
+  /// The owner stops the timer to keep a rollback, so the job is not overdue until its next run.
+  void note_rollback(const std::string& job);
+  /// Fails like offer().
+  Status retire(const std::string& job);
   /// Withdraws the offers whose files were deleted.
   void drop_missing_files();
 
@@ -60,6 +66,7 @@ class ModelServer {
   ModelsAnswer answer(std::string_view after, std::size_t count_max, Instant now) const;
 
  private:
+  void set_schedule(const std::string& job, const JobSchedule& schedule);
   void perform_actions();
   void send_chunk(const SendChunk& chunk);
   void send(const PeerId& peer, const ModelMessage& message);

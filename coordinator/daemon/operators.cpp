@@ -66,6 +66,9 @@ void Operators::add_fleet(StatusAnswer& status, Instant now) const {
   if (registrar_ != nullptr) status.unknown_boards = registrar_->unknown_boards().list(now);
   if (const auto run = std::ranges::find(*runs_, status.id, &RunResult::id); run != runs_->end())
     status.continued = run->continued;
+  status.retired_jobs.clear();
+  for (const auto& [job, schedule] : models_.deployments().record().schedules)
+    if (schedule.is_retired) status.retired_jobs.push_back(job);
   if (status.serving)
     status.jobs = job_health({models_.deployments(), models_.connections(), *runs_, status, now,
                               unix_time(), models_.disk_is_full()});

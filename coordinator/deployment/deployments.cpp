@@ -228,6 +228,32 @@ const JobRecord* Deployments::job(const std::string& name) const {
   return found == record_.jobs.end() ? nullptr : &found->second;
 }
 
+JobSchedule Deployments::schedule(const std::string& job) const {
+  const auto found = record_.schedules.find(job);
+  return found == record_.schedules.end() ? JobSchedule() : found->second;
+}
+
+void Deployments::set_schedule(const std::string& job, const JobSchedule& schedule) {
+  if (schedule.overdue_after_s > 0 || schedule.is_retired)
+    record_.schedules[job] = schedule;
+  else
+    record_.schedules.erase(job);
+}
+
+std::string Deployments::deployed_run(const std::string& job) const {
+  std::string name;
+  for (const SavedOffer& one : record_.offers)
+    if (one.offer.job == job && one.boards.empty()) name = one.offer.run_name;
+  return name;
+}
+
+bool Deployments::has_heard_of(const std::string& job) const {
+  return record_.jobs.contains(job) ||
+         std::ranges::any_of(record_.boards, [&job](const auto& board) {
+           return std::ranges::count(board.second.models, job, &BoardModel::job) > 0;
+         });
+}
+
 std::vector<std::string> Deployments::boards_ahead(const std::string& job) const {
   std::vector<std::string> names;
   const JobRecord* known = this->job(job);

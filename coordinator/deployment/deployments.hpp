@@ -128,6 +128,19 @@ struct RunAttendance {
   std::vector<std::string> held_back = {};  ///< for SavedOffer::odd_boards
 };
 
+/// What the owner expects of a job. Unlike a JobRecord, it needs no finished run.
+struct JobSchedule {
+  std::int64_t overdue_after_s = 0;  ///< 0: the job is never overdue
+  std::int64_t started =
+      0;  ///< the start of its last run, in seconds since 1970; 0 after a rollback
+  bool is_retired = false;
+
+  bool is_overdue(std::int64_t now) const {
+    return overdue_after_s > 0 && started > 0 && now - started > overdue_after_s;
+  }
+  bool operator==(const JobSchedule&) const = default;
+};
+
 /// All that has to be saved.
 struct DeploymentRecord {
   std::vector<SavedOffer> offers = {};  ///< the oldest first
@@ -135,6 +148,7 @@ struct DeploymentRecord {
   std::uint64_t last_id = 0;
   std::map<std::string, JobRecord> jobs = {};
   std::uint64_t revocations = 0;  ///< no model from before the last one is trained further
+  std::map<std::string, JobSchedule> schedules = {};  ///< of jobs that have an age, or are retired
 
   bool operator==(const DeploymentRecord&) const = default;
 };
@@ -178,6 +192,13 @@ class Deployments {
                                                      std::uint64_t settings) const;
   /// Null until a run of the job has finished.
   const JobRecord* job(const std::string& name) const;
+
+  JobSchedule schedule(const std::string& job) const;
+  void set_schedule(const std::string& job, const JobSchedule& schedule);
+  /// The name of the run whose model was last offered to all boards; "" if there is none.
+  std::string deployed_run(const std::string& job) const;
+  /// True if the job has finished a run, or a board has reported a model of it.
+  bool has_heard_of(const std::string& job) const;
 
   /// The boards of a job that have considered a later offer than any in this record, which must
   /// therefore be an older copy.

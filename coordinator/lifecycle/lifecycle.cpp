@@ -101,6 +101,10 @@ bool Lifecycle::accepts(const std::string& waiting_job) const {
          std::ranges::count(unfinished_, waiting_job, &Task::job) == 0;
 }
 
+bool Lifecycle::has_run_of(const std::string& job) const {
+  return (task_ && task_->job == job) || std::ranges::count(unfinished_, job, &Task::job) > 0;
+}
+
 void Lifecycle::start(std::uint64_t number) {
   if (!task_) return open({number}, true);
   successor_ = number;

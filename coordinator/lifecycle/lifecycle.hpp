@@ -90,6 +90,8 @@ class Lifecycle {
   const Sizing* sizing() const { return sizing_ ? &*sizing_ : nullptr; }
   /// How much longer the run waits for boards. None if it lacks none, or waits without a limit.
   std::optional<Duration> wait_left() const;
+  /// True if a run of the job is open, or will reopen by itself.
+  bool has_run_of(const std::string& job) const;
   /// True if the open run has begun, and the board has been ready in it.
   bool has_member(const std::string& board) const;
   /// True during a run, unless it waits for its first boards, or no round could close for a

@@ -56,7 +56,7 @@ std::vector<RankedBoard> ranked_boards(const PageSnapshot& snapshot, std::string
     return !model.job.empty() && is_wanted(model.job) && model.state != ModelState::OtherData;
   };
   std::map<std::string_view, Problems> of_jobs;
-  bool knows_boards = false;
+  bool knows_boards = !snapshot.status.retired_jobs.empty();
   for (const JobHealth& job : snapshot.status.jobs) {
     knows_boards = knows_boards || job.boards > 0 || !job.good_run.empty();
     for (const JobProblem& problem : job.problems)

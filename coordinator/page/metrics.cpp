@@ -201,6 +201,7 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
   std::map<std::string_view, const RunResult*> last, last_good;
   for (const RunResult& run : *snapshot.runs) {
     if (run.state != RunStatus::Done && run.state != RunStatus::Failed) continue;
+    if (std::ranges::count(snapshot.status.retired_jobs, run.job) > 0) continue;
     // A resumed run may have ended after one with a higher number.
     const auto keep_newer = [&run](const RunResult*& kept) {
       if (kept == nullptr || kept->time <= run.time) kept = &run;

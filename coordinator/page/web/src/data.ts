@@ -59,6 +59,7 @@ export interface Status extends Score<"best_"> {
   serving: boolean;
   problem: string;
   jobs: JobHealth[];
+  retired_jobs: string[];
   unknown_boards: string[];
   slow_boards: string[];
   rule: string;

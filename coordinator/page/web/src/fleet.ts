@@ -30,9 +30,9 @@ function cardOf(job: string): JobCard {
 }
 
 /** Those that need attention first. Boards may still use the model of a job that has no runs here. */
-function jobNames({ jobs, job }: Status, { in_use: inUse }: Fleet): string[] {
+function jobNames({ jobs, job, retired_jobs: retired }: Status, { in_use: inUse }: Fleet): string[] {
   const known = [...jobs].sort((a, b) => Number(a.healthy) - Number(b.healthy)).map(({ name }) => name);
-  return [...new Set([...known, ...inUse.map((model) => model.job), job])].filter((name) => name !== "");
+  return [...new Set([...known, ...inUse.map((model) => model.job), job])].filter((name) => name !== "" && !retired.includes(name));
 }
 
 /** Draws the view, and returns the fleet's state. Throws NoAnswer. */

@@ -23,7 +23,7 @@ export function runOf({ id, listed }: { id: string; listed: boolean }): HTMLElem
 function inUse(model: FleetModel | undefined): (string | HTMLElement)[] {
   if (model === undefined || model.id === "") return [["private", "older_agent"].includes(model?.state ?? "") ? "not known" : "no model"];
   const since = model.since ?? 0;
-  return [runOf(model), make("span", "age note", since === 0 ? "" : `, ${time(Math.max(0, Date.now() / 1000 - since))} old`)];
+  return [runOf(model), make("span", "age note", since === 0 ? "" : `, in use for ${time(Math.max(0, Date.now() / 1000 - since))}`)];
 }
 
 /** A figure is only red if the owner can do something about it. */
