@@ -65,6 +65,7 @@ constexpr Entity kAgreement{
     "sensor", "agreement", "Agreement with the vote", "mdi:handshake", nullptr, "%", true};
 constexpr Entity kHeat{"sensor",      "heat_c", "Temperature", "mdi:thermometer",
                        "temperature", "°C",     true};
+constexpr Entity kHealth{"binary_sensor", "problem", "Health", "mdi:heart-pulse", "problem"};
 constexpr std::array kBoardEntities{kState, kConnected, kLastVote, kAgreement, kHeat};
 
 std::string discovery_topic(const Entity& entity, const std::string& device) {
@@ -87,7 +88,8 @@ std::string discovery(const Entity& entity, const Json& device, const std::strin
   if (entity.device_class != nullptr) config["device_class"] = entity.device_class;
   if (entity.unit != nullptr) config["unit_of_measurement"] = entity.unit;
   if (entity.figure) config["state_class"] = "measurement";
-  if (std::string_view(entity.key) == kState.key) config["json_attributes_topic"] = state_topic;
+  if (const std::string_view key = entity.key; key == kState.key || key == kHealth.key)
+    config["json_attributes_topic"] = state_topic;
   if (expires)
     config["expire_after"] =
         std::chrono::duration_cast<std::chrono::seconds>(HomeAssistant::kExpires).count();
@@ -160,6 +162,32 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
                                      {"last_vote", voted.empty() ? Json(nullptr) : Json(voted)}})});
 }
 
+void HomeAssistant::add_jobs(Instant now, const StatusAnswer& status) {
+  const auto id_of = [this](const std::string& job) {
+    return "signet_job_" + setup_.id + "_" + topic_part(job);
+  };
+  for (const std::string& job : status.retired_jobs)
+    send_config(now, discovery_topic(kHealth, id_of(job)), "");
+  for (const JobHealth& job : status.jobs) {
+    const std::string state_topic = topic_of("job/" + topic_part(job.name));
+    const Json device = {{"identifiers", Json::array({id_of(job.name)})},
+                         {"name", "Signet job " + job.name},
+                         {"manufacturer", "Signet"},
+                         {"model", "job"},
+                         {"via_device", "signet_" + setup_.id}};
+    send_config(now, discovery_topic(kHealth, id_of(job.name)),
+                discovery(kHealth, device, state_topic, availability_topic(), true));
+    // Not the whole health line, whose age would fill the database.
+    Json causes = Json::array();
+    for (const JobProblem& problem : job.problems)
+      if (problem.needs_action) causes.push_back(problem.text);
+    const Json state = {{"problem", job.healthy ? "OFF" : "ON"},
+                        {"causes", std::move(causes)},
+                        {"deployed_run", job.deployed_run}};
+    send_state(now, {state_topic, print_json(state), false});
+  }
+}
+
 void HomeAssistant::announce_board(Instant now, const std::string& name) {
   const std::string part = topic_part(name), id = "signet_" + setup_.id + "_" + part;
   const std::string state_topic = topic_of("board/" + part);
@@ -211,6 +239,7 @@ std::vector<MqttMessage> HomeAssistant::new_messages(Instant now, std::int64_t c
   minute_ = minute_of(clock);
   messages_.clear();
   add_run(now, snapshot);
+  add_jobs(now, snapshot.status);
   const auto& agents = snapshot.agents;
   remove_former_boards(now, agents);
   const auto next = std::ranges::upper_bound(agents, last_board_, {}, &AgentAnswer::name);

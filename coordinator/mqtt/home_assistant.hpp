@@ -13,9 +13,9 @@
 
 namespace signet {
 
-/// Messages that show a run in Home Assistant, by MQTT discovery: the coordinator and each board
-/// are devices with entities. Each call returns what has changed since the last one: about
-/// messages_per_turn() at most, and for each device at most one state in kEvery.
+/// Messages that show a run in Home Assistant, by MQTT discovery: the coordinator, each job and
+/// each board are devices with entities. Each call returns what has changed since the last one:
+/// about messages_per_turn() at most, and for each device at most one state in kEvery.
 class HomeAssistant {
  public:
   static constexpr std::size_t kMessagesPerTurn = 200;
@@ -65,6 +65,7 @@ class HomeAssistant {
   void send_state(Instant now, MqttMessage state);
   void send(Instant now, SentPayload& sent, MqttMessage message);
   void add_run(Instant now, const PageSnapshot& snapshot);
+  void add_jobs(Instant now, const StatusAnswer& status);
   void announce_board(Instant now, const std::string& name);
   void add_board(Instant now, const AgentAnswer& agent);
   void remove_board(Instant now, const std::string& name);
