@@ -74,8 +74,9 @@ Result<std::string> only_socket(const std::vector<std::string>& found) {
         "no coordinator found: there is no control socket (*.signet.control) in this folder or "
         "in " +
             std::string(kServiceFolder) +
-            ". For an existing run, go to its folder or name its state file with --state FILE. "
-            "Otherwise, start a coordinator with `signet-coordinator serve`"};
+            ". `signet-coordinator serve` in this folder would begin a new fleet, unless the "
+            "folder has one. If you have a fleet or run elsewhere, go to its folder, or name its "
+            "state file with --state FILE"};
   return Error{ErrorKind::Malformed,
                "found the control sockets of several coordinators; choose one with --control: " +
                    config::join(found)};

@@ -1,12 +1,14 @@
 #include "cli/run_waiting.hpp"
 
 #include <algorithm>
+#include <csignal>
 #include <optional>
 #include <string>
 #include <thread>
 #include <utility>
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include "cli/board_models.hpp"
 #include "cli/runs_tables.hpp"
@@ -36,6 +38,28 @@ class Pause {
 
  private:
   Duration length_ = kLookFirst;
+};
+
+/// While it exists, Ctrl-C says that the run goes on, and then ends the program as usual.
+class InterruptNote {
+ public:
+  InterruptNote() : before_(std::signal(SIGINT, say_and_end)) {
+    if (before_ == SIG_IGN) std::signal(SIGINT, SIG_IGN);  // as in the background of a script
+  }
+  ~InterruptNote() { std::signal(SIGINT, before_); }
+  InterruptNote(const InterruptNote&) = delete;
+  InterruptNote& operator=(const InterruptNote&) = delete;
+
+ private:
+  static void say_and_end(int number) {
+    constexpr std::string_view kText =
+        "\nthe run continues; `signet status` shows it, and `signet stop` stops it\n";
+    [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kText.data(), kText.size());
+    std::signal(number, SIG_DFL);
+    std::raise(number);
+  }
+
+  void (*before_)(int);
 };
 
 std::string progress_text(const StatusAnswer& status) {
@@ -102,6 +126,7 @@ Result<std::optional<EndedRun>> look_at(const CoordinatorLink& coordinator, cons
 }
 
 Result<EndedRun> await_end(const Asked& asked, const std::string& id) {
+  const InterruptNote note;
   Pause pause;
   WaitReport report(!asked.json && stdout_is_terminal());
   auto coordinator = connect_to(asked);

@@ -401,6 +401,13 @@ ExitCode run_init(const InitCommand& given) {
   if (boards > 1)
     findings.lines.insert(findings.lines.begin(),
                           printable(command.data) + " has the data of " + counted(boards, "board"));
+  if (agents == 0)
+    findings.lines.push_back(
+        fmt::format("the first run will wait for {} boards; for another number, add --agents N{}",
+                    RoundSpec().agents,
+                    found->format->has_columns() && found->sources[0].files.size() > 1
+                        ? ", or --boards if each file is one board's"
+                        : ""));
   Status tried = command.known_file
                      ? add_known_rules(*draft, *command.known_file, found->sources[0], files)
                      : Status();

@@ -45,13 +45,13 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
   if (is_bad) problems.push_back(problem_of_run(*last, facts.deployments, boards));
   // Only the wait of a first run has no end.
   if (job == nullptr && runs.waiting != nullptr)
-    problems.push_back(
-        {Problem::WaitsForBoards,
-         "run " + runs.waiting->id + " waits for boards",
-         {},
-         true,
-         "Connect the boards that round.agents asks for. This shows those that are there",
-         "signet agents"});
+    problems.push_back({Problem::WaitsForBoards,
+                        "run " + runs.waiting->id + " waits for boards",
+                        {},
+                        true,
+                        "Connect the boards that round.agents asks for, or stop the run and start "
+                        "it with --agents N. This shows those that are there",
+                        "signet agents"});
   if (facts.disk_is_full || (facts.status.job == name && !facts.status.problem.empty()))
     problems.push_back({Problem::CannotSave,
                         facts.disk_is_full ? "the coordinator's disk is full"
