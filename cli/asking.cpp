@@ -9,6 +9,7 @@
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/net/control_sockets.hpp"
+#include "core/platform/terminal.hpp"
 
 namespace signet {
 
@@ -65,6 +66,11 @@ std::string last_served(const std::string& folder) {
 }
 
 }  // namespace
+
+TextLayout Asked::layout() const {
+  if (full || !stdout_is_terminal()) return {};
+  return {.width = terminal_columns()};
+}
 
 Result<std::string> only_socket(const std::vector<std::string>& found) {
   if (found.size() == 1) return found.front();

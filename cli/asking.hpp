@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/outcome.hpp"
+#include "cli/text_table.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/platform/net/control_client.hpp"
@@ -21,7 +22,10 @@ struct Asked {
   std::optional<std::string> control_path;  ///< the coordinator's socket; at most one of both
   bool json = false;
   Duration timeout = kAnswerTimeout;
+  bool full = false;  ///< a terminal gets the whole table too
 
+  /// For the standard output.
+  TextLayout layout() const;
   bool operator==(const Asked&) const = default;
 };
 

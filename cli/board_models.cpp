@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "cli/runs_tables.hpp"
-#include "cli/watch_tables.hpp"
 #include "core/base/short_number.hpp"
 #include "core/data/names.hpp"
 
@@ -84,7 +83,7 @@ Result<std::vector<BoardModelsAnswer>> ask_for_models(const CoordinatorLink& coo
   return boards;
 }
 
-std::string models_table(std::span<const BoardModelsAnswer> boards) {
+std::string models_table(std::span<const BoardModelsAnswer> boards, const TextLayout& layout) {
   using namespace board_models_detail;
   if (boards.empty()) return "no boards yet\n";
   std::vector<TableRow> rows;
@@ -106,12 +105,18 @@ std::string models_table(std::span<const BoardModelsAnswer> boards) {
     }
   }
   std::ranges::stable_sort(rows, {}, [](const TableRow& row) { return row.front(); });
-  rows.insert(rows.begin(), TableRow{"JOB", "BOARD", "RUN", "SINCE", "RESULT", "LIVE ERROR",
-                                     "STATE", "LAST CONTACT"});
-  constexpr std::ptrdiff_t kLiveColumn = 5;
-  if (!has_live_errors)
-    for (TableRow& row : rows) row.erase(row.begin() + kLiveColumn);
-  return laid_out(rows) + (reasons.empty() ? "" : "\n" + reasons);
+  const bool all_connected = std::ranges::all_of(boards, &BoardModelsAnswer::connected);
+  TextTable table({{"JOB"},
+                   {"BOARD"},
+                   {"RUN"},
+                   {"SINCE", Shown::IfRoom},
+                   {"RESULT"},
+                   {"LIVE ERROR", shown_if(has_live_errors)},
+                   {"STATE"},
+                   {"LAST CONTACT", shown_if(!all_connected, Shown::IfRoom)}});
+  for (TableRow& row : rows) table.add(std::move(row));
+  if (!reasons.empty()) table.add_lines("\n" + reasons);
+  return table.text(layout);
 }
 
 std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::string& id) {

@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "cli/board_models.hpp"
+#include "cli/job_summary.hpp"
 #include "cli/runs_tables.hpp"
-#include "cli/watch_tables.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/protocol.hpp"

@@ -9,7 +9,6 @@
 
 #include <fmt/format.h>
 
-#include "cli/watch_tables.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "core/predict/evaluation/verdict.hpp"
@@ -71,10 +70,21 @@ class Section {
       return std::equal(row.begin() + 2, row.end(), row.begin() + 1);
     });
   }
-  void append_to(std::vector<TableRow>& table, const char* title) const {
+  /// Has the title as its first row; "" without rows.
+  std::string text(const char* title, const TextLayout& layout) const {
+    if (rows_.empty()) return "";
+    std::vector<TextColumn> columns(runs_ + 1);
+    columns.front().title = title;
+    TextTable table(std::move(columns));
+    for (const TableRow& row : rows_) table.add(row);
+    return table.text(layout);
+  }
+  void append_to(TextTable& table, const char* title) const {
     if (rows_.empty()) return;
-    table.emplace_back(runs_ + 1).front() = title;
-    table.insert(table.end(), rows_.begin(), rows_.end());
+    TableRow heading(runs_ + 1);
+    heading.front() = title;
+    table.add(std::move(heading));
+    for (const TableRow& row : rows_) table.add(row);
   }
 
  private:
@@ -105,33 +115,44 @@ std::string date_text(std::int64_t time) {
   return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
 }
 
-std::string runs_table(std::span<const RunResult> runs) {
+std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout) {
   namespace detail = runs_tables_detail;
   if (runs.empty()) return "no runs yet\n";
-  std::vector<TableRow> rows{{"RUN", "JOB", "TRAINED", "STATE", "ROUNDS", "BOARDS", "RESULT",
-                              "TRIVIAL", "WORST BOARD", "MODEL"}};
+  TextTable table({{"RUN"},
+                   {"JOB"},
+                   {"TRAINED"},
+                   {"STATE"},
+                   {"ROUNDS", Shown::IfRoom},
+                   {"BOARDS", Shown::IfRoom},
+                   {"RESULT"},
+                   {"TRIVIAL"},
+                   {"WORST BOARD", Shown::IfRoom},
+                   {"MODEL", Shown::Detail}});
   std::string errors;
   for (const RunResult& run : runs) {
-    rows.push_back({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
-                    detail::rounds_text(run), std::to_string(run.agents), result_text(run),
-                    score_figure(run.trivial, run.targets), detail::worst_text(run),
-                    detail::or_dash(detail::model_of(run))});
+    table.add({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
+               detail::rounds_text(run), std::to_string(run.agents), result_text(run),
+               score_figure(run.trivial, run.targets), detail::worst_text(run),
+               detail::or_dash(detail::model_of(run))});
     if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed)
       errors += "run " + run.id + ": " + run.ended + "\n";
     errors += detail::verdict_line(run);
   }
-  return laid_out(rows) + errors + detail::network_line(runs);
+  table.add_lines(errors + detail::network_line(runs));
+  return table.text(layout);
 }
 
-std::string comparison_table(std::span<const RunResult> runs) {
+std::string comparison_table(std::span<const RunResult> runs, const TextLayout& layout) {
   namespace detail = runs_tables_detail;
-  std::vector<TableRow> table;
+  std::vector<TextColumn> columns{{"run"}};
+  for (const RunResult& run : runs) columns.push_back({run.id});
+  TextTable table(std::move(columns));
   const auto add = [&](const char* label, const auto& cell) {
-    TableRow& row = table.emplace_back(1, label);
+    TableRow row{label};
     for (const RunResult& run : runs) row.push_back(cell(run));
+    table.add(std::move(row));
   };
   using R = RunResult;
-  add("run", [](const R& r) { return r.id; });
   add("job", [](const R& r) { return r.job; });
   add("trained", [](const R& r) { return date_text(r.time); });
   add("state", detail::state_text);
@@ -143,7 +164,6 @@ std::string comparison_table(std::span<const RunResult> runs) {
   add("result", result_text);
   add("trivial answer", [](const R& r) { return score_text(r.trivial, r.targets); });
   detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
-  std::string models = detail::network_line(runs);
   for (std::size_t i = 0; i < runs.size(); ++i) {
     for (const BoardResult& one : runs[i].boards)
       boards.set(
@@ -154,19 +174,21 @@ std::string comparison_table(std::span<const RunResult> runs) {
     for (const ClassAnswer& one : runs[i].classes)
       classes.set(one.name, i, score_text({one.accuracy}, {}));
     detail::add_settings(runs[i], i, settings);
-    models += detail::verdict_line(runs[i]);
-    if (!runs[i].withheld.empty())
-      models += "run " + runs[i].id + " was withheld: " + runs[i].withheld + "\n";
-    if (!runs[i].model.empty())
-      models += "model of run " + runs[i].id + ": " + detail::model_of(runs[i]) + "\n";
   }
   settings.drop_equal_rows();
   boards.append_to(table, "by board");
   classes.append_to(table, "by class");
   // Long values, such as layers, would widen the columns of all results.
-  std::vector<TableRow> keys;
-  settings.append_to(keys, "keys that differ");
-  return laid_out(table) + (keys.empty() ? "" : laid_out(keys)) + models;
+  table.add_lines(settings.text("keys that differ", layout) + detail::network_line(runs));
+  for (const RunResult& run : runs) {
+    table.add_lines(detail::verdict_line(run));
+    if (!run.withheld.empty())
+      table.add_lines("run " + run.id + " was withheld: " + run.withheld + "\n");
+    if (!run.model.empty())
+      table.add_lines("model of run " + run.id + ": " + detail::model_of(run) + "\n",
+                      Shown::Detail);
+  }
+  return table.text(layout);
 }
 
 }  // namespace signet

@@ -3,6 +3,7 @@
 #include <span>
 #include <string>
 
+#include "cli/text_table.hpp"
 #include "coordinator/control/run_list.hpp"
 
 namespace signet {
@@ -11,10 +12,10 @@ namespace signet {
 std::string date_text(std::int64_t time);
 
 /// A header, and a line for each run.
-std::string runs_table(std::span<const RunResult> runs);
+std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout);
 /// A column for each run, with its results by board and class, and the keys in which the jobs
 /// differ.
-std::string comparison_table(std::span<const RunResult> runs);
+std::string comparison_table(std::span<const RunResult> runs, const TextLayout& layout);
 
 /// The figure with its unit, unless it tests nothing.
 std::string result_text(const RunResult& run);

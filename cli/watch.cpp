@@ -13,11 +13,11 @@ ExitCode exit_code_of(const StatusAnswer& saved) {
 }  // namespace
 
 ExitCode watch_run(const Asked& asked,
-                   Result<std::string> (*running)(const CoordinatorLink&, bool json),
-                   std::string (*saved)(const SavedRun&, bool json)) {
+                   Result<std::string> (*running)(const CoordinatorLink&, const Asked&),
+                   std::string (*saved)(const SavedRun&, const Asked&)) {
   const auto coordinator = connect_to(asked);
   if (coordinator) {
-    const auto text = running(*coordinator, asked.json);
+    const auto text = running(*coordinator, asked);
     return text ? show_answer(*text) : answer_failed(text.error());
   }
   // After other errors a coordinator may be running, so that the state file is not up to date.
@@ -27,7 +27,7 @@ ExitCode watch_run(const Asked& asked,
   if (state_file->empty()) return asking_failed(coordinator.error());
   const auto run = read_saved_run(*state_file);
   if (!run) return answer_failed(run.error());
-  const ExitCode shown = show_answer(saved(*run, asked.json));
+  const ExitCode shown = show_answer(saved(*run, asked));
   return shown == ExitCode::Done ? exit_code_of(run->status) : shown;
 }
 

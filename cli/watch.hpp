@@ -12,7 +12,7 @@ namespace signet {
 /// RunStopped, RunKilled or TrainingFailed. Errors are logged; Network if there is neither an
 /// answer nor a state file, Usage if the selection is ambiguous.
 ExitCode watch_run(const Asked& asked,
-                   Result<std::string> (*running)(const CoordinatorLink&, bool json),
-                   std::string (*saved)(const SavedRun&, bool json));
+                   Result<std::string> (*running)(const CoordinatorLink&, const Asked&),
+                   std::string (*saved)(const SavedRun&, const Asked&));
 
 }  // namespace signet

@@ -14,7 +14,6 @@
 #include "coordinator/control/run_list.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
-#include "core/platform/process/environment.hpp"
 #include "core/vote/data_likeness.hpp"
 
 namespace signet {
@@ -131,37 +130,86 @@ std::string difference_rows(const StatusAnswer& s) {
   return text;
 }
 
-std::string optional_row(const char* label, const std::string& text) {
-  return text.empty() ? "" : table_row(label, text);
+void add_unless_empty(const char* label, const std::string& text, TextTable& table) {
+  table.add({label, text}, shown_if(!text.empty()));
 }
 
-std::string privacy_row(const StatusAnswer& s) {
+std::string privacy_text(const StatusAnswer& s) {
   if (!s.privacy_epsilon) return "";
-  return table_row("privacy",
-                   fmt::format("epsilon {:.2f} of {} spent, delta {}", s.privacy_spent.value_or(0),
-                               *s.privacy_epsilon, s.privacy_delta.value_or(0)));
+  return fmt::format("epsilon {:.2f} of {} spent, delta {}", s.privacy_spent.value_or(0),
+                     *s.privacy_epsilon, s.privacy_delta.value_or(0));
 }
 
-std::string fleet_rows(const StatusAnswer& s) {
-  std::string text;
+/// Returns true if that has shown the result of the status's own run.
+bool add_fleet(const StatusAnswer& s, const TextLayout& layout, const FleetModels& fleet,
+               TextTable& table) {
+  bool has_result = false;
   for (const JobHealth& job : s.jobs) {
-    text += table_row("health", health_line(job));
-    for (const std::string& line : remedy_lines(job)) text += table_row("remedy", line);
+    if (layout.is_full()) {
+      table.add({"health", health_line(job)});
+      for (const std::string& line : remedy_lines(job)) table.add({"remedy", line});
+      continue;
+    }
+    if (&job != &s.jobs.front()) table.add_lines("\n");
+    has_result = add_job_summary(job, fleet, table) == s.id || has_result;
   }
   for (const std::string& board : s.unknown_boards)
-    text += table_row("unknown board", board + " is refused; if it is yours, it needs a new token");
-  return text.empty() ? text : text + "\n";
+    table.add({"unknown board", board + " is refused; if it is yours, it needs a new token"});
+  table.add_lines("\n", shown_if(!s.jobs.empty() || !s.unknown_boards.empty()));
+  return has_result;
 }
 
-std::string idle_table(const StatusAnswer& s) {
-  return table_row("state", s.state == RunStatus::Idle ? "idle: begin a run with `signet start JOB`"
-                                                       : "opening run " + s.id) +
-         optional_row("PROBLEM", s.problem) +
-         table_row("agents", fmt::format("{} connected", s.agents_live)) +
-         table_row("coordinator up for", human_time(s.uptime_s));
+void add_idle(const StatusAnswer& s, TextTable& table) {
+  table.add({"state", s.state == RunStatus::Starting
+                          ? "opening run " + s.id
+                          : "idle: begin a run with `signet start JOB`"});
+  add_unless_empty("PROBLEM", s.problem, table);
+  table.add({"agents", fmt::format("{} connected", s.agents_live)});
+  table.add({"coordinator up for", human_time(s.uptime_s)}, Shown::Detail);
 }
 
-using Row = TableRow;
+std::string agents_text(const StatusAnswer& s) {
+  if (is_open(s.state))
+    return fmt::format("{} live, {} ready, {} known, {} wanted", s.agents_live, s.agents_ready,
+                       s.agents_known, s.agents_wanted);
+  if (s.serving) return fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known);
+  return fmt::format("{} known", s.agents_known);
+}
+
+void add_progress(const StatusAnswer& s, TextTable& table) {
+  table.add({"job", s.job}, Shown::Detail);
+  table.add({"run", shown_run(s)}, Shown::Detail);
+  table.add({"state", shown_state(s)});
+  table.add({"round", fmt::format("{} of {} done", s.round, s.rounds)},
+            shown_if(s.state != RunStatus::Done, Shown::Detail));
+  if (!s.continued.empty())
+    table.add({"continues", "the model of run " + s.continued}, Shown::Detail);
+  add_unless_empty("reason", s.waiting, table);
+  add_unless_empty("PROBLEM", s.problem, table);
+  // The health line has the present cause.
+  if (s.jobs.empty()) add_unless_empty("WITHHELD", s.withheld, table);
+  table.add({"agents", agents_text(s)}, shown_if(is_open(s.state), Shown::Detail));
+  if (s.withheld.empty())
+    for (const std::string& line : s.slow_boards) table.add({"attendance", line});
+  if (s.state == RunStatus::Collecting) table.add({"open round", shown_votes(s)}, Shown::Detail);
+  if (!s.rule.empty()) table.add({"voting rule", s.rule}, Shown::Detail);
+  add_unless_empty("privacy", privacy_text(s), table);
+  table.add({"rate", shown("{:.2e}", s.rate)}, Shown::Detail);
+  table.add({"train loss", s.train_loss ? human_loss(*s.train_loss) : "-"},
+            shown_if(s.state == RunStatus::Collecting, Shown::Detail));
+}
+
+/// Most of these rows are those of a run's final report.
+std::string result_details(const StatusAnswer& s) {
+  std::string text = judged_rows(s) + test_class_rows(s) + holdout_rows(s) + difference_rows(s);
+  if (is_open(s.state)) text += live_rows(s);
+  if (!s.model.empty()) text += table_row("trained model", s.model);
+  if (!s.best_model.empty()) text += best_row(KeptModel{s.best_model, 0, s.best}, s.quality);
+  text += table_row("training time", human_time(s.training_s));
+  if (is_open(s.state) || s.serving)
+    text += table_row("coordinator up for", human_time(s.uptime_s));
+  return text;
+}
 
 /// The boards of a private job, or of another job, do not send it.
 std::string shown_samples(const AgentAnswer& a) {
@@ -187,7 +235,11 @@ bool has_budget(const AgentAnswer& a) {
   return a.budget.limit.has_value();
 }
 
-Row row_of(const AgentAnswer& a) {
+bool has_holdout(const AgentAnswer& a) {
+  return a.holdout_samples > 0;
+}
+
+TableRow row_of(const AgentAnswer& a) {
   return {a.name,
           a.shown_state(),
           shown("{:.1f} s", a.heard_s),
@@ -207,94 +259,63 @@ Row row_of(const AgentAnswer& a) {
 
 }  // namespace
 
-std::string laid_out(const std::vector<Row>& rows) {
-  std::string text;
-  for (const std::string& line : table_lines(rows)) text += line + "\n";
-  return text;
-}
-
-std::string health_line(const JobHealth& job) {
-  return job.name + (job.healthy ? ": " : " needs attention: ") + job.text;
-}
-
-std::vector<std::string> remedy_lines(const JobHealth& job) {
-  const char* sudo = environment_variable("SUDO_USER").empty() ? "" : "sudo ";
-  std::vector<std::string> lines;
-  for (const JobProblem& one : job.problems)
-    if (!one.remedy.empty())
-      lines.push_back(one.command.empty()
-                          ? one.remedy
-                          : fmt::format("{}: `{}{}`", one.remedy,
-                                        one.command.starts_with("signet ") ? sudo : "",
-                                        one.command));
-  return lines;
-}
-
-std::string status_table(const StatusAnswer& s) {
-  if (s.state == RunStatus::Idle || s.state == RunStatus::Starting)
-    return fleet_rows(s) + idle_table(s);
-  std::string text = fleet_rows(s) + table_row("job", s.job) + table_row("run", shown_run(s)) +
-                     table_row("state", shown_state(s)) +
-                     table_row("round", fmt::format("{} of {} done", s.round, s.rounds));
-  if (!s.continued.empty()) text += table_row("continues", "the model of run " + s.continued);
-  if (!s.waiting.empty()) text += table_row("reason", s.waiting);
-  text += optional_row("PROBLEM", s.problem);
-  // The health line has the present cause.
-  if (s.jobs.empty()) text += optional_row("WITHHELD", s.withheld);
-  const bool runs = is_open(s.state);
-  text += table_row("agents",
-                    runs ? fmt::format("{} live, {} ready, {} known, {} wanted", s.agents_live,
-                                       s.agents_ready, s.agents_known, s.agents_wanted)
-                    : s.serving
-                        ? fmt::format("{} connected, {} in this run", s.agents_live, s.agents_known)
-                        : fmt::format("{} known", s.agents_known));
-  if (s.withheld.empty())
-    for (const std::string& line : s.slow_boards) text += table_row("attendance", line);
-  if (s.state == RunStatus::Collecting) text += table_row("open round", shown_votes(s));
-  return text + optional_row("voting rule", s.rule) + privacy_row(s) +
-         table_row("rate", shown("{:.2e}", s.rate)) +
-         table_row("train loss", s.train_loss ? human_loss(*s.train_loss) : "-") + judged_rows(s) +
-         test_class_rows(s) + holdout_rows(s) + difference_rows(s) + (runs ? live_rows(s) : "") +
-         optional_row("trained model", s.model) +
-         (s.best_model.empty() ? "" : best_row(KeptModel{s.best_model, 0, s.best}, s.quality)) +
-         table_row("training time", human_time(s.training_s)) +
-         (runs || s.serving ? table_row("coordinator up for", human_time(s.uptime_s)) : "");
-}
-
-std::string agents_table(std::span<const AgentAnswer> agents) {
-  std::vector<Row> rows{{"AGENT", "STATE", "HEARD", "SAMPLES", "VOTES", "ABSTAINED", "LATE",
-                         "RESYNCS", "RESPONSE", "MISMATCH", "WEIGHT", "REFUSED", "HOLDOUT",
-                         "EPSILON LEFT", "REMARK"}};
-  for (const AgentAnswer& agent : agents) rows.push_back(row_of(agent));
-  // The column is for jobs that have boards hold out samples.
-  const bool held_out = std::ranges::any_of(
-      agents, [](const AgentAnswer& agent) { return agent.holdout_samples > 0; });
-  const bool budgets = std::ranges::any_of(agents, has_budget);
-  for (Row& row : rows) {
-    if (!held_out) row.erase(row.end() - 3);
-    if (!budgets) row.erase(row.end() - 2);
+std::string status_table(const StatusAnswer& s, const TextLayout& layout,
+                         const FleetModels& fleet) {
+  TextTable table;
+  const bool has_result = add_fleet(s, layout, fleet, table);
+  const bool is_brief = !layout.is_full();
+  const bool hides_run = is_brief && std::ranges::count(s.retired_jobs, s.job) > 0;
+  if (s.state == RunStatus::Idle || s.state == RunStatus::Starting || hides_run) {
+    if (is_brief) table.add_lines("coordinator\n");
+    add_idle(s, table);
+    return table.text(layout);
   }
-  return laid_out(rows);
+  if (is_brief) table.add_lines(s.serving ? "run " + s.id + " of " + s.job + "\n" : s.job + "\n");
+  add_progress(s, table);
+  if (is_brief && !has_result) add_result_summary(with_figures({}, s, {}), table);
+  table.add_lines(result_details(s), Shown::Detail);
+  return table.text(layout);
 }
 
-std::string saved_agents_table(std::span<const AgentAnswer> agents) {
+std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout) {
+  using std::ranges::any_of;
+  TextTable table({{"AGENT"},
+                   {"STATE"},
+                   {"HEARD"},
+                   {"SAMPLES", Shown::IfRoom},
+                   {"VOTES"},
+                   {"ABSTAINED", Shown::IfRoom},
+                   {"LATE", Shown::IfRoom},
+                   {"RESYNCS", Shown::Detail},
+                   {"RESPONSE", Shown::IfRoom},
+                   {"MISMATCH", Shown::IfRoom},
+                   {"WEIGHT", Shown::Detail},
+                   {"REFUSED", Shown::Detail},
+                   {"HOLDOUT", shown_if(any_of(agents, has_holdout))},
+                   {"EPSILON LEFT", shown_if(any_of(agents, has_budget))},
+                   {"REMARK"}});
+  for (const AgentAnswer& agent : agents) table.add(row_of(agent));
+  return table.text(layout);
+}
+
+std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout) {
   if (agents.empty()) return "no boards yet\n";
-  std::vector<Row> rows{{"AGENT", "STATE", "SAMPLES", "HOLDOUT", "EPSILON LEFT", "REMARK"}};
-  for (const AgentAnswer& a : agents)
-    rows.push_back({a.name, a.shown_state(), shown_samples(a), shown_holdout(a),
-                    shown_budget(a.budget), a.remark});
-  const auto keep_column = [&](std::ptrdiff_t column, const auto& has_value) {
-    if (std::ranges::any_of(agents, has_value)) return;
-    for (Row& row : rows) row.erase(row.begin() + column);
+  const auto if_any = [&](const auto& has_value) {
+    return shown_if(std::ranges::any_of(agents, has_value));
   };
-  keep_column(5, [](const AgentAnswer& a) { return !a.remark.empty(); });
-  keep_column(4, has_budget);
-  keep_column(3, [](const AgentAnswer& a) { return a.holdout_samples > 0; });
-  keep_column(2, [](const AgentAnswer& a) { return a.samples > 0; });
-  keep_column(1, [](const AgentAnswer& a) {
+  const auto has_state = [](const AgentAnswer& a) {
     return a.state == AgentState::Idle || a.state == AgentState::Absent;
-  });
-  return laid_out(rows);
+  };
+  TextTable table({{"AGENT"},
+                   {"STATE", if_any(has_state)},
+                   {"SAMPLES", if_any([](const AgentAnswer& a) { return a.samples > 0; })},
+                   {"HOLDOUT", if_any(has_holdout)},
+                   {"EPSILON LEFT", if_any(has_budget)},
+                   {"REMARK", if_any([](const AgentAnswer& a) { return !a.remark.empty(); })}});
+  for (const AgentAnswer& a : agents)
+    table.add({a.name, a.shown_state(), shown_samples(a), shown_holdout(a), shown_budget(a.budget),
+               a.remark});
+  return table.text(layout);
 }
 
 }  // namespace signet

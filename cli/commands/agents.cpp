@@ -11,7 +11,7 @@ namespace signet {
 
 namespace {
 
-Result<std::string> running_agents(const CoordinatorLink& coordinator, bool json) {
+Result<std::string> running_agents(const CoordinatorLink& coordinator, const Asked& asked) {
   std::vector<AgentAnswer> agents;
   for (bool more = true; more;) {
     const std::string after = agents.empty() ? "" : agents.back().name;
@@ -20,14 +20,16 @@ Result<std::string> running_agents(const CoordinatorLink& coordinator, bool json
     std::ranges::move(part->agents, std::back_inserter(agents));
     more = part->more;
   }
-  if (json) return agents_json(agents);
+  if (asked.json) return agents_json(agents);
   const auto status = coordinator.ask(status_question(), read_status);
   if (!status) return status.error();
-  return is_open(status->state) ? agents_table(agents) : saved_agents_table(agents);
+  return is_open(status->state) ? agents_table(agents, asked.layout())
+                                : saved_agents_table(agents, asked.layout());
 }
 
-std::string saved_agents(const SavedRun& run, bool json) {
-  return json ? agents_json(run.agents, AnswerOf::StateFile) : saved_agents_table(run.agents);
+std::string saved_agents(const SavedRun& run, const Asked& asked) {
+  return asked.json ? agents_json(run.agents, AnswerOf::StateFile)
+                    : saved_agents_table(run.agents, asked.layout());
 }
 
 ExitCode run_agents(const Asked& asked) {
@@ -39,7 +41,7 @@ ExitCode run_agents(const Asked& asked) {
 void add_agents_command(CommandLine& line) {
   Command command(line, "agents", "List the agents and their status.");
   command.examples({"signet agents --state rooms.signet"});
-  add_asking_action(command, run_agents);
+  add_table_action(command, run_agents);
 }
 
 }  // namespace signet

@@ -31,7 +31,7 @@ ExitCode run_models(const Asked& asked) {
   if (!coordinator && boards->empty()) return asking_failed(coordinator.error());
   if (!coordinator)
     log_warning("no coordinator is running; showing the models that the boards last reported");
-  return show_answer(asked.json ? models_json(*boards) : models_table(*boards));
+  return show_answer(asked.json ? models_json(*boards) : models_table(*boards, asked.layout()));
 }
 
 }  // namespace
@@ -39,7 +39,7 @@ ExitCode run_models(const Asked& asked) {
 void add_models_command(CommandLine& line) {
   Command command(line, "models", "List the model that each board uses for each job.");
   command.examples({"sudo signet models"});
-  add_asking_action(command, run_models);
+  add_table_action(command, run_models);
 }
 
 }  // namespace signet

@@ -58,7 +58,8 @@ ExitCode run_runs(const RunsCommand& command) {
   const auto all = all_runs(command.asked, coordinator ? &*coordinator : nullptr);
   if (!all) return not_done(all.error());
   if (command.ids.empty())
-    return show_answer(command.asked.json ? runs_json(*all, false) : runs_table(*all));
+    return show_answer(command.asked.json ? runs_json(*all, false)
+                                          : runs_table(*all, command.asked.layout()));
   std::vector<RunResult> chosen;
   for (const std::string& id : command.ids) {
     const auto found = std::ranges::find(*all, id, &RunResult::id);
@@ -75,7 +76,8 @@ ExitCode run_runs(const RunsCommand& command) {
     if (!detailed->empty()) chosen.back() = detailed->front();
   }
   if (command.print_job) return show_answer(usable_job(chosen.front()));
-  return show_answer(command.asked.json ? runs_json(chosen, true) : comparison_table(chosen));
+  return show_answer(command.asked.json ? runs_json(chosen, true)
+                                        : comparison_table(chosen, command.asked.layout()));
 }
 
 struct RunsOptions {
@@ -97,7 +99,7 @@ void add_runs_command(CommandLine& line) {
   Command command(line, "runs", "List all runs, or compare some of them.");
   command.list("runs", options->command.ids, "RUN", "Runs to show side by side");
   command.flag("--job", options->command.print_job, "Print the complete job of one run");
-  options->asking.add_to(command);
+  options->asking.add_with_table_to(command);
   command.examples({"sudo signet runs", "sudo signet runs 1 2"});
   command.on_parsed(
       [options](std::string& errors) { return Call(run_runs, options->checked(errors)); });

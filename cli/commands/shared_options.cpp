@@ -22,6 +22,11 @@ void AskingOptions::add_to(Command& command, std::chrono::seconds timeout) {
   command.version_flag();
 }
 
+void AskingOptions::add_with_table_to(Command& command) {
+  command.flag("--full", asked_.full, "Print all details, as for a pipe");
+  add_to(command);
+}
+
 Asked AskingOptions::checked(std::string& errors) const {
   constexpr double kSecondsMin = 0.1, kSecondsMax = 3600;
   Asked asked = asked_;
@@ -41,6 +46,13 @@ void add_asking_action(Command& command, ExitCode (*run)(const Asked&),
                        std::chrono::seconds timeout) {
   const auto asking = std::make_shared<AskingOptions>();
   asking->add_to(command, timeout);
+  command.on_parsed(
+      [asking, run](std::string& errors) { return Call(run, asking->checked(errors)); });
+}
+
+void add_table_action(Command& command, ExitCode (*run)(const Asked&)) {
+  const auto asking = std::make_shared<AskingOptions>();
+  asking->add_with_table_to(command);
   command.on_parsed(
       [asking, run](std::string& errors) { return Call(run, asking->checked(errors)); });
 }

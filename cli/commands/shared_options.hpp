@@ -17,6 +17,8 @@ namespace signet {
 class AskingOptions {
  public:
   void add_to(Command& command, std::chrono::seconds timeout = kAnswerTimeout);
+  /// The same with --full.
+  void add_with_table_to(Command& command);
   Asked checked(std::string& errors) const;
 
  private:
@@ -27,6 +29,9 @@ class AskingOptions {
 /// Completes a command that has no other options than AskingOptions.
 void add_asking_action(Command& command, ExitCode (*run)(const Asked&),
                        std::chrono::seconds timeout = kAnswerTimeout);
+
+/// The same for a command that prints a TextTable.
+void add_table_action(Command& command, ExitCode (*run)(const Asked&));
 
 /// The options that override keys of a job.
 class OverrideOptions {

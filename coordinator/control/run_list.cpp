@@ -49,6 +49,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("balanced_accuracy", r.score.balanced_accuracy);
   visit.later("trivial_balanced_accuracy", r.trivial.balanced_accuracy);
   each_weakest_field(r, visit);
+  each_adapted_field(r, visit);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -186,6 +187,8 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.verdict = to_string(verdict_of(status.quality));
   run.warnings = status.quality.warnings;
   run.weakest = status.quality.weakest;
+  // The trivial answer of test data says nothing about a result on held-out samples.
+  if (status.quality.boards > 0) run.adapted = status.quality.adapted;
   run.slow_boards = status.slow_boards;
   run.withheld = status.withheld;
   run.good = is_good_run(status);

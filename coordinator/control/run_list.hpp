@@ -58,6 +58,7 @@ struct RunResult {
   bool is_untested = false, is_of_network = false;  ///< see Quality
   std::string continued = {};                       ///< see StatusAnswer
   WeakestClass weakest = {};
+  ModelScore adapted = {};  ///< see Quality
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};

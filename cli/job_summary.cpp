@@ -1,0 +1,107 @@
+#include "cli/job_summary.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "coordinator/console/quality_rows.hpp"
+#include "core/base/short_number.hpp"
+#include "core/base/text.hpp"
+#include "core/platform/process/environment.hpp"
+
+namespace signet {
+namespace job_summary_detail {
+
+using Models = std::vector<const ModelAnswer*>;
+
+/// The job's models in use, grouped by their runs. The most frequent run comes first.
+std::vector<Models> models_in_use(const std::string& job, const FleetModels& fleet) {
+  std::map<std::string, Models> by_run;
+  for (const BoardModelsAnswer& board : fleet.boards)
+    for (const ModelAnswer& model : board.models)
+      if (model.job == job && !model.run.empty()) by_run[model.run].push_back(&model);
+  std::vector<Models> groups;
+  groups.reserve(by_run.size());
+  for (auto& [run, models] : by_run) groups.push_back(std::move(models));
+  std::ranges::stable_sort(groups, std::greater(), [](const Models& models) {
+    return std::pair(models.size(), models.front()->since);
+  });
+  return groups;
+}
+
+std::string in_use_text(const JobHealth& job, const std::vector<Models>& groups) {
+  constexpr std::size_t kRunsNamed = 3;
+  if (groups.empty() && job.deployed_run.empty()) return "no model";
+  if (groups.empty()) return "not reported; run " + job.deployed_run + " is offered";
+  std::vector<std::string> texts;
+  for (const Models& models : groups) {
+    const ModelAnswer& model = *models.front();
+    texts.push_back("run " + (model.id.empty() ? model.run : model.id) + " on " +
+                    counted(models.size(), "board"));
+  }
+  return list_text(texts, kRunsNamed);
+}
+
+/// The mean over the boards whose prediction service has measured one.
+void add_live_error(const Models& models, TextTable& table) {
+  double error = 0, trivial = 0;
+  std::size_t boards = 0;
+  for (const ModelAnswer* model : models) {
+    if (!model->live_error || !model->live_trivial_error) continue;
+    error += *model->live_error;
+    trivial += *model->live_trivial_error;
+    ++boards;
+  }
+  if (boards == 0) return;
+  const auto count = static_cast<double>(boards);
+  table.add({"live error", fmt::format("{}; trivial answer {} ({})", short_number(error / count),
+                                       short_number(trivial / count), counted(boards, "board"))});
+}
+
+}  // namespace job_summary_detail
+
+std::string health_line(const JobHealth& job) {
+  return job.name + (job.healthy ? ": " : " needs attention: ") + job.text;
+}
+
+std::vector<std::string> remedy_lines(const JobHealth& job) {
+  const char* sudo = environment_variable("SUDO_USER").empty() ? "" : "sudo ";
+  std::vector<std::string> lines;
+  for (const JobProblem& one : job.problems)
+    if (!one.remedy.empty())
+      lines.push_back(one.command.empty()
+                          ? one.remedy
+                          : fmt::format("{}: `{}{}`", one.remedy,
+                                        one.command.starts_with("signet ") ? sudo : "",
+                                        one.command));
+  return lines;
+}
+
+void add_result_summary(const RunResult& run, TextTable& table) {
+  // Adapted models report no balanced accuracy.
+  const bool is_adapted = run.adapted.known() && !run.score.balanced_accuracy;
+  std::string text = score_text(is_adapted ? run.adapted : run.score, run.targets);
+  if (is_adapted) text += ", adapted";
+  if (run.trivial.known()) text += "; trivial answer " + score_figure(run.trivial, run.targets);
+  if (run.is_untested) text = "untested, because all held-out samples have one class";
+  table.add({"result", text}, shown_if(run.score.known()));
+  table.add({"weakest", weakest_text(run.weakest)}, shown_if(run.weakest.recall.has_value()));
+  for (const std::string& warning : run.warnings) table.add({"warning", warning});
+}
+
+std::string add_job_summary(const JobHealth& job, const FleetModels& fleet, TextTable& table) {
+  using namespace job_summary_detail;
+  table.add_lines(job.name + (job.healthy ? ": no problems\n" : ": NEEDS ATTENTION\n"));
+  table.add({"health", job.text});
+  for (const std::string& line : remedy_lines(job)) table.add({"remedy", line});
+  const std::vector<Models> groups = models_in_use(job.name, fleet);
+  table.add({"in use", in_use_text(job, groups)});
+  if (groups.empty()) return "";
+  const auto run = std::ranges::find(fleet.runs, groups.front().front()->run, &RunResult::run);
+  if (run != fleet.runs.end()) add_result_summary(*run, table);
+  add_live_error(groups.front(), table);
+  return run != fleet.runs.end() ? run->id : "";
+}
+
+}  // namespace signet
