@@ -52,8 +52,7 @@ Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
     return copied.error();
   auto job = parse_job(run.result.settings, run.result.state_file);
   if (!job) return job.error();
-  return SavedOffer{offer, copy.empty() ? path : copy,
-                    canonical_text(without_coordinator_keys(*std::move(job)))};
+  return SavedOffer{offer, copy.empty() ? path : copy, text_for_offer(*std::move(job))};
 }
 
 Result<DeploymentRecord> load_deployments(const std::string& folder) {

@@ -13,6 +13,14 @@
 
 namespace signet::config {
 
+/// When agents receive a key of a job. An older agent refuses a job with a key that it does not
+/// know.
+enum class ToAgents {
+  Never,       ///< only the coordinator needs it
+  WithModels,  ///< with an offered model; a run tells them in other fields of its messages
+  Always,
+};
+
 /// Documentation of a key. All members except `path` and `description` have defaults.
 struct KeyInfo {
   std::string path;          ///< such as "training.batch"; the part before the dot is the [table]
@@ -29,6 +37,7 @@ struct KeyInfo {
   bool omit_default = false;
   bool unset_in_sample = false;  ///< the sample has only the example, as a comment
   bool research = false;  ///< for studies of the algorithm: documented apart from the other keys
+  ToAgents to_agents = ToAgents::Always;
 };
 
 /// A [table] of the file; "" is for the keys before the first header.

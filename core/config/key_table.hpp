@@ -151,11 +151,13 @@ class KeyTable {
   }
 
   /// Lines "path = value" in the order of declaration. Parsing them gives an equal struct.
-  std::string canonical(const S& from) const {
+  /// Keys that agents receive in fewer cases than `least` are left out.
+  std::string canonical(const S& from, ToAgents least = ToAgents::Never) const {
     std::string out;
     for (const auto& each : keys_) {
       const auto value = each.write(from);
-      if (!value.empty()) out += each.info.path + " = " + value + "\n";
+      if (!value.empty() && each.info.to_agents >= least)
+        out += each.info.path + " = " + value + "\n";
     }
     return out;
   }

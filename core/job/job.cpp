@@ -364,6 +364,14 @@ std::string canonical_text(const Job& job) {
   return job_keys().canonical(job_detail::derived(job));
 }
 
+std::string canonical_text_for_run(const Job& job) {
+  return job_keys().canonical(job_detail::derived(job), config::ToAgents::Always);
+}
+
+std::string canonical_text_for_offer(const Job& job) {
+  return job_keys().canonical(job_detail::derived(job), config::ToAgents::WithModels);
+}
+
 std::vector<std::string> changed_keys(const Job& saved, const Job& now) {
   auto changed = job_keys().changed(job_detail::derived(saved), job_detail::derived(now));
   // The noise of all votes follows from their number.

@@ -100,7 +100,7 @@ struct RoundSpec {
   std::optional<double> retrain_share =
       {};                        ///< of the job's boards, which suffices for a retraining
   bool offer_needs_all = false;  ///< a retraining without one of the job's boards is withheld
-  std::optional<double> withhold_days = {};  ///< the age of the last offer at which that ends
+  std::optional<double> withhold_days = {};  ///< for so long at most
 
   bool operator==(const RoundSpec&) const = default;
 };
@@ -268,9 +268,12 @@ Status check_test_data(const Job& job, bool has_test_data);
 /// contradicts a key of the job.
 Result<Job> with_overrides(const Job& job, const JobOverrides& overrides);
 
-/// The complete job as lines "key = value" in a fixed order. The coordinator saves it, sends it to
-/// agents, and compares it after a restart. parse_job() gives an equal job.
+/// The complete job as lines "key = value" in a fixed order. The coordinator saves it,
+/// and compares it after a restart. parse_job() gives an equal job.
 std::string canonical_text(const Job& job);
+/// The same with only the keys that agents receive for a run, and with an offered model.
+std::string canonical_text_for_run(const Job& job);
+std::string canonical_text_for_offer(const Job& job);
 
 /// Names of the keys whose values differ, to detect that the job of a saved run was edited. Without
 /// keys that may change between restarts (stop.*, evaluate.*, state.*, and the times of round.*).

@@ -103,7 +103,8 @@ void add_model(Keys& keys) {
            "layer of the job is loaded from a layer of the same shape in this file, preferably one "
            "with the same name (docs/model.md). Layers without a match are initialised at random.",
        .example = "\"last-month.safetensors\"",
-       .omit_default = true},
+       .omit_default = true,
+       .to_agents = config::ToAgents::WithModels},
       config::path_rule(), [](auto& job) -> auto& { return job.start; });
   keys.word<bool>(
           {.path = "model.retrain",
@@ -111,7 +112,8 @@ void add_model(Keys& keys) {
                           "further, for a tenth of the rounds (docs/runs.md).",
            .example = "\"continue\"",
            .default_text = "\"fresh\"",
-           .omit_default = true},
+           .omit_default = true,
+           .to_agents = config::ToAgents::Never},
           {{"fresh", false}, {"continue", true}}, [](auto& job) -> auto& { return job.continues; })
       .may_change = true;
   add_data_keys(keys, "model");
@@ -211,7 +213,8 @@ void add_training(Keys& keys) {
                       "that copy as its model (docs/learning.md).",
        .example = "\"yes\"",
        .default_text = "\"no\"",
-       .omit_default = true},
+       .omit_default = true,
+       .to_agents = config::ToAgents::WithModels},
       {{"no", false}, {"yes", true}}, [](auto& job) -> auto& { return job.training.adapt; });
   keys.number(
       research({"training.momentum",
@@ -255,7 +258,8 @@ void add_training(Keys& keys) {
                     "before it takes their signs (docs/voting.md). \"plain\" turns that off.",
                 .example = "\"plain\"",
                 .default_text = "\"orthogonal\" for most external models, otherwise \"plain\"",
-                .omit_default = true}),
+                .omit_default = true,
+                .to_agents = config::ToAgents::Never}),
       {{"plain", false}, {"orthogonal", true}}, [](auto& job) -> auto& { return job.orthogonal; });
 }
 
@@ -335,6 +339,7 @@ Key<Job> retrain_share_key() {
                "\"all\""};
   info.type = "number or word";
   info.allowed = config::allowed_text(range) + ", or all";
+  info.to_agents = config::ToAgents::Never;
   return {info,
           [](Job& job, const Value& value, const Place& place) {
             const std::vector<std::string> words = {"all"};
@@ -382,17 +387,21 @@ void add_round(Keys& keys) {
       {.path = "round.wait_s",
        .description =
            "How long a run of `signet-coordinator serve` waits for absent boards and trainers. A "
-           "retraining then fails if too few boards are present (docs/runs.md).",
+           "retraining then fails if too few boards are present. With round.retrain_share = "
+           "\"all\", its rounds together wait as long again (docs/runs.md).",
        .example = "600",
        .default_text = "300",
-       .omit_default = true},
+       .omit_default = true,
+       .to_agents = config::ToAgents::Never},
       {1, 1e9, "s"}, [](auto& job) -> auto& { return job.round.wait; });
   keys.custom(retrain_share_key()).may_change = true;
   wait(
-      {"round.withhold_days",
-       "With round.retrain_share = \"all\": once runs have been withheld for so many days, a run "
-       "of half of the job's boards is offered too. Without it, there is no limit.",
-       "7"},
+      {.path = "round.withhold_days",
+       .description = "With round.retrain_share = \"all\": once runs have been withheld for so "
+                      "many days, a run "
+                      "of half of the job's boards is offered too. Without it, there is no limit.",
+       .example = "7",
+       .to_agents = config::ToAgents::Never},
       {0, 100000, "days"}, [](auto& job) -> auto& { return job.round.withhold_days; });
 }
 
@@ -407,7 +416,8 @@ void add_stop(Keys& keys) {
                           "stopped improving. Not used with --rounds.",
            .example = "\"yes\"",
            .default_text = "\"no\"",
-           .omit_default = true},
+           .omit_default = true,
+           .to_agents = config::ToAgents::Never},
           {{"no", false}, {"yes", true}}, [](auto& job) -> auto& { return job.stop.early; })
       .may_change = true;
   keys.number(
@@ -450,10 +460,13 @@ void add_state(Keys& keys) {
   // Must not change during a run, because samples that were used for training cannot evaluate the
   // model.
   keys.number(
-      {"evaluate.holdout",
-       "Fraction of each board's samples that is held out from training to evaluate the model. The "
-       "same samples are always held out. Set this key if the coordinator has no test data.",
-       "0.1"},
+      {.path = "evaluate.holdout",
+       .description =
+           "Fraction of each board's samples that is held out from training to evaluate the model. "
+           "The "
+           "same samples are always held out. Set this key if the coordinator has no test data.",
+       .example = "0.1",
+       .to_agents = config::ToAgents::WithModels},
       {0, 0.5, "", true}, [](auto& job) -> auto& { return job.evaluate.holdout; });
 }
 

@@ -10,30 +10,33 @@
 
 namespace signet {
 
-Job without_coordinator_keys(Job job) {
-  job.round.wait = RoundSpec().wait;
-  job.round.retrain_share = job.round.withhold_days = std::nullopt;
-  job.round.offer_needs_all = job.stop.early = job.continues = job.orthogonal = false;
+namespace {
+
+/// The terms of each round tell agents when their trainers are to measure the smoothness.
+Job without_trainer_probes(Job job) {
   if (probes_trainers(job)) job.rate.smoothness = ByDimension{};
   return job;
+}
+
+}  // namespace
+
+std::string text_for_offer(Job job) {
+  return canonical_text_for_offer(without_trainer_probes(std::move(job)));
 }
 
 std::string text_for_agents(Job job) {
   // A starting model is not whitened, so the boards keep their directions to themselves.
   if (!job.start.empty() && job.normalise == Normalise::Whiten) job.normalise = Normalise::Feature;
-  // The first release does not know model.start, and takes no patience without an accuracy.
-  job.start.clear();
+  // The first release takes no patience without an accuracy.
   if (!has_accuracy(job.model.loss)) job.stop.patience.reset();
   if (job.training.weight_decay == 0.0) job.training.weight_decay.reset();
-  job.evaluate.holdout.reset();  // see Welcome::holdout
-  job.training.adapt = false;    // see Welcome::adapt
   if (job.distribution == Distribution::Auto) job = decided(std::move(job), Distribution::Equal);
   // Agents have no part in the coordinator's feedback, but need to know that theirs is 0.
   const double error_feedback = vote_plan(job).error_feedback;
   for (const VoteRuleType* type : vote_rule_types())
     if (type->hide_from_agents != nullptr && type->used_by(job)) type->hide_from_agents(job);
   job.training.error_feedback = error_feedback;
-  return canonical_text(without_coordinator_keys(std::move(job)));
+  return canonical_text_for_run(without_trainer_probes(std::move(job)));
 }
 
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {

@@ -6,8 +6,8 @@
 
 namespace signet {
 
-/// Resets keys such as round.wait_s, which agents do not need and older ones refuse.
-Job without_coordinator_keys(Job job);
+/// The text of the job that agents get with an offered model.
+std::string text_for_offer(Job job);
 
 /// The text of the job for agents: without keys that only the coordinator needs, and without keys
 /// that agents with version 0.1.0 do not know. Newer agents receive those in other fields of the
