@@ -25,9 +25,9 @@ function cardOf(job) {
     cards.set(job, card);
     return card;
 }
-function jobNames({ jobs, job }, { in_use: inUse }) {
+function jobNames({ jobs, job, retired_jobs: retired }, { in_use: inUse }) {
     const known = [...jobs].sort((a, b) => Number(a.healthy) - Number(b.healthy)).map(({ name }) => name);
-    return [...new Set([...known, ...inUse.map((model) => model.job), job])].filter((name) => name !== "");
+    return [...new Set([...known, ...inUse.map((model) => model.job), job])].filter((name) => name !== "" && !retired.includes(name));
 }
 export async function refreshFleet(run) {
     const [{ status }, refresh] = [run, ++refreshes];

@@ -2,7 +2,7 @@ import { Chart } from "./chart.js";
 import { isOver, scoreOf } from "./data.js";
 import { byId, child, command, join, make, runLink, setText, setWord, update } from "./dom.js";
 import { modelTable, reasons, runOf } from "./models.js";
-import { capital, count, measured, number, percent, runState, signet } from "./words.js";
+import { capital, count, measured, number, percent, runState, signet, weakestClass } from "./words.js";
 export const listedAtFirst = 12;
 const listedPerClick = 100;
 const nightsShown = 60;
@@ -78,6 +78,7 @@ export class JobCard {
         const text = ` ${verdictText(last)}.${last.offered ? "" : " It was not offered to the boards."}`;
         const mood = last.offered && verdict === "better" ? "good" : !last.offered && isSick ? "wait" : "";
         update(this.part(".verdict"), [join("span", mood, runLink(id, `Run ${id}`), text)]);
+        setText(this.part(".weakest"), last.run.weakest_recall === null ? "" : `Its weakest class is ${weakestClass(last.run)}.`);
         if (this.chart?.title !== title) {
             this.chart?.element.remove();
             this.chart = last.score.isShare ? new Chart(title, (value) => percent(value, 1), "share") : new Chart(title, (value) => number(value));

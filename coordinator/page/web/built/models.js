@@ -16,7 +16,7 @@ function inUse(model) {
     if (model === undefined || model.id === "")
         return [["private", "older_agent"].includes(model?.state ?? "") ? "not known" : "no model"];
     const since = model.since ?? 0;
-    return [runOf(model), make("span", "age note", since === 0 ? "" : `, ${time(Math.max(0, Date.now() / 1000 - since))} old`)];
+    return [runOf(model), make("span", "age note", since === 0 ? "" : `, in use for ${time(Math.max(0, Date.now() / 1000 - since))}`)];
 }
 function isInaccurate(board, model) {
     return board.problems.includes("inaccurate") && model?.problems.includes("inaccurate") === true;
@@ -25,6 +25,7 @@ function offerText({ state, offered, reason }) {
     switch (state) {
         case "failed": return `Could not take run ${offered}: ${reason}`;
         case "declined": return `Declined run ${offered}: ${reason}`;
+        case "held_back": return `Run ${offered} is held back: ${reason}`;
         case "pending": return `Run ${offered} is offered`;
         case "unchecked": return "The job's first model, saved during its run without a check";
         case "private": return `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`;

@@ -1,6 +1,6 @@
 import { isOver, scoreOf } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
-import { capital, count, figure, fileName, measured, number, percent, result, signet } from "./words.js";
+import { capital, count, figure, fileName, measured, number, percent, result, signet, weakestClass } from "./words.js";
 const classesListed = 20;
 function headline({ quality: q }) {
     if (q.evaluated_boards > 0 && q.classes === 1)
@@ -33,6 +33,8 @@ function showQuality(run, boards) {
     add("Starting model", scoreOf(q, "start_"));
     if (q.worst_board !== "")
         facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets)}`]);
+    if (q.weakest_recall !== null)
+        facts.push(["Weakest class", weakestClass(q)]);
     for (const { name, samples, recall, precision } of q.rare_classes) {
         const right = precision === null ? "" : `, precision ${percent(precision)}`;
         facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);

@@ -100,3 +100,6 @@ export function count(n, thing) {
 export function fileName(path) {
     return path.slice(path.lastIndexOf("/") + 1);
 }
+export function weakestClass(of) {
+    return `'${of.weakest_class}': recall ${percent(of.weakest_recall, 1)}${of.weakest_on_trained_rows ? " (on trained rows)" : ""}`;
+}
