@@ -2,13 +2,12 @@
 find_program(GZIP gzip REQUIRED)
 set(signet_packages_dir ${PROJECT_BINARY_DIR}/packages)
 add_custom_target(signet_installed ALL)
-add_dependencies(signet_installed ${signet_programs})
 
 # signet_install_gz(COMPONENT NAME DESTINATION SOURCE...): the sources as one file NAME.gz, without a name or a time inside.
 function(signet_install_gz component name destination)
   set(made ${signet_packages_dir}/${component}/${name}.gz)
   add_custom_command(OUTPUT ${made} COMMAND cat ${ARGN} | ${GZIP} -9n > ${made} DEPENDS ${ARGN} VERBATIM)
-  target_sources(signet_installed PRIVATE ${made})
+  target_sources(signet_installed_${component} PRIVATE ${made})
   install(FILES ${made} DESTINATION ${destination} COMPONENT ${component})
 endfunction()
 
@@ -18,7 +17,7 @@ function(signet_install_help component program)
   foreach(what man bash zsh)
     add_custom_command(OUTPUT ${made}.${what} COMMAND ${program} --generate ${what} > ${made}.${what} DEPENDS ${program} VERBATIM)
   endforeach()
-  target_sources(signet_installed PRIVATE ${made}.bash ${made}.zsh)
+  target_sources(signet_installed_${component} PRIVATE ${made}.bash ${made}.zsh)
   signet_install_gz(${component} ${program}.1 share/man/man1 ${made}.man ${PROJECT_SOURCE_DIR}/${component}/deploy/${program}.man)
   install(FILES ${made}.bash DESTINATION share/bash-completion/completions RENAME ${program} COMPONENT ${component})
   # Debian has a folder of its own for packages.
@@ -26,7 +25,11 @@ function(signet_install_help component program)
           RENAME _${program} COMPONENT ${component})
 endfunction()
 
+# The target signet_installed_COMPONENT builds all files of that component.
 function(signet_install_program component program)
+  add_custom_target(signet_installed_${component})
+  add_dependencies(signet_installed_${component} ${program})
+  add_dependencies(signet_installed signet_installed_${component})
   file(MAKE_DIRECTORY ${signet_packages_dir}/${component})
   install(TARGETS ${program} DESTINATION bin COMPONENT ${component})
   # Each program has the manual that its messages cite, because a machine may have only one of the packages.

@@ -79,6 +79,9 @@ for other in 'debian trixie 2.41' 'ubuntu noble 2.39' 'ubuntu jammy 2.35' 'raspb
     "in bookworm as $EUID:$(id -g) ./dev cross armhf --no-tests --\$" "repository armhf $root/packages"
   [[ $said != *'step: build'* ]] || fail "$other builds packages with its own compiler: $said"
 done
+expect_lines "$(run_cross arm64 --agent-only --no-tests)" ' ./dev cross arm64 --agent-only --$'
+expect_refusal 'armv6 has one archive' run_cross armv6 --agent-only
+expect_refusal 'a repository has all packages' run_cross arm64 --agent-only --repository packages
 expect_lines "$(run_cross amd64 -- -R vote)" ' ./dev cross amd64 -- -R vote$'
 
 # Ubuntu 26.04 has no qemu-user-static, so only the Debian 12 may install it.

@@ -77,23 +77,31 @@ run_neon() { # [ARCH]
   run_ctest "$arch" -R '^kernels:'
 }
 
-build_packages() { # ARCH TESTS [CTEST ARGUMENT...]
-  local arch=$1 tests=$2
+build_packages() { # ARCH all|no-tests|agent-only [CTEST ARGUMENT...]
+  local arch=$1 scope=$2
   shift 2
   need_packages_of_preset "$arch"
   need_packages package
   make_sysroot "$arch"
-  if [[ $tests == yes ]]; then
-    build_preset "$arch"
-    test_once "$arch" "$@"
-  else
-    build_preset "$arch" signet_packages
-  fi
-  package "$arch"
+  case $scope in
+    all)
+      build_preset "$arch"
+      test_once "$arch" "$@"
+      package "$arch"
+      ;;
+    no-tests)
+      build_preset "$arch" signet_packages
+      package "$arch"
+      ;;
+    agent-only)
+      build_preset "$arch" signet_installed_agent
+      package_agent "$arch"
+      ;;
+  esac
 }
 
-run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUMENT...]
-  local arch=${1:-} tests=yes repository='' key='' options=()
+run_cross() { # ARCH [--no-tests | --agent-only] [--repository DIR] [--key KEY] [-- CTEST ARGUMENT...]
+  local arch=${1:-} scope=all repository='' key='' options=()
   case $arch in
     amd64 | arm64 | armhf | armv6) ;;
     *) fail_usage "./dev cross takes amd64, arm64, armhf or armv6" ;;
@@ -101,7 +109,8 @@ run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUM
   shift
   while (($# > 0)); do
     case $1 in
-      --no-tests) tests=no ;;
+      --no-tests) [[ $scope == agent-only ]] || scope=no-tests ;;
+      --agent-only) scope=agent-only ;;
       --repository | --key)
         [[ -n ${2:-} ]] || fail_usage "$1 needs a value"
         if [[ $1 == --key ]]; then key=$2; else repository=$(absolute_path "$2"); fi
@@ -117,12 +126,16 @@ run_cross() { # ARCH [--no-tests] [--repository DIR] [--key KEY] [-- CTEST ARGUM
   done
   [[ -z $key || -n $repository ]] || fail_usage "--key is for --repository DIR"
   [[ $arch != armv6 || -z $repository ]] || fail_usage "armv6 has an archive, and no packages for a repository"
+  if [[ $scope == agent-only ]]; then
+    [[ $arch != armv6 ]] || fail_usage "armv6 has one archive with all programs; use --no-tests instead of --agent-only"
+    [[ -z $repository ]] || fail_usage "a repository has all packages; use --no-tests instead of --agent-only"
+  fi
   require_packaging_system
   [[ $arch != amd64 || $(dpkg --print-architecture) == amd64 ]] || fail "packages for amd64 are built on an x86-64 machine"
   if is_bookworm; then
-    build_packages "$arch" "$tests" "$@"
+    build_packages "$arch" "$scope" "$@"
   else
-    [[ $tests == yes ]] || options=(--no-tests)
+    [[ $scope == all ]] || options=("--$scope")
     dev_in_bookworm "$(groups_of_preset "$arch") package" cross "$arch" "${options[@]}" -- "$@"
   fi
   if [[ -n $repository ]]; then add_to_repository "$arch" "$repository" "$key"; fi

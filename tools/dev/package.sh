@@ -67,6 +67,15 @@ package() { # ARCH
   say "$sum" >"$folder/packed"
 }
 
+# Creates and checks the agent's package, and leaves the others as they are.
+package_agent() { # ARCH
+  local folder=$root/build/packages/$1
+  mkdir -p "$folder"
+  rm -f "$folder"/{signet-agent_*.deb,packed}
+  make_packages "$1" "$(package_version "$1")" -D CPACK_COMPONENTS_ALL=agent
+  check_packages "$1" signet-agent
+}
+
 # The tree's version grows with each commit; changes that are not committed add the time, so that apt takes them as newer.
 package_version() { # ARCH -> 0.5.310, or 0.5.310+20261130192457
   local version
@@ -75,14 +84,14 @@ package_version() { # ARCH -> 0.5.310, or 0.5.310+20261130192457
   say "$version"
 }
 
-make_packages() { # ARCH VERSION
+make_packages() { # ARCH VERSION [CPACK ARGUMENT...]
   local build=$root/build/$1 version=$2
   rm -f "$build"/packages/deb/*.deb
   if [[ $1 == amd64 ]]; then
-    quietly "packing $1" "$root/build/$1.cpack.log" run_in "$build" cpack -R "$version"
+    quietly "packing $1" "$root/build/$1.cpack.log" run_in "$build" cpack -R "$version" "${@:3}"
   else
     quietly "packing $1" "$root/build/$1.cpack.log" run_in "$build" env \
-      SIGNET_SYSROOT="$root/build/sysroot-$1" DEB_HOST_ARCH="$1" PATH="$root/tools/cross:$PATH" cpack -R "$version"
+      SIGNET_SYSROOT="$root/build/sysroot-$1" DEB_HOST_ARCH="$1" PATH="$root/tools/cross:$PATH" cpack -R "$version" "${@:3}"
   fi
   cp "$build"/packages/deb/*.deb "$root/build/packages/$1/"
 }
@@ -166,13 +175,13 @@ check_dependencies() { # DEB
   done < <(dpkg-deb -f "$1" Depends | tr ',|' '\n' | tr -d '()')
 }
 
-check_packages() { # ARCH
-  local folder deb name
+check_packages() { # ARCH [NAME]
+  local folder deb name debs=()
   folder=$(mktemp -d)
   # shellcheck disable=SC2064  # the folder of now
   trap "rm -rf '$folder'" RETURN
   say "checking the packages of $1:"
-  for name in $package_names; do
+  for name in ${2:-$package_names}; do
     deb=$(package_file "$1" "$name")
     [[ -n $deb ]] || fail "there is no package $name of $1"
     dpkg-deb -x "$deb" "$folder/$name"
@@ -180,15 +189,14 @@ check_packages() { # ARCH
     check_dependencies "$deb"
     check_contents "$name" "$folder/$name"
     check_library_calls "$folder/$name/usr/bin/$name"
+    if [[ $name != signet ]]; then check_unit "$folder/$name/usr/lib/systemd/system/$name.service" "$folder"; fi
+    debs+=("$deb")
   done
   check_agent "$(package_file "$1" signet-agent)" "$folder/signet-agent"
-  for name in signet-agent signet-coordinator; do
-    check_unit "$folder/$name/usr/lib/systemd/system/$name.service" "$folder"
-  done
   for name in signet-predict@ signet-record@; do
     check_unit "$folder/signet-agent/usr/lib/systemd/system/$name.service" "$folder"
   done
   quietly "lintian on $1" "$root/build/$1.lintian.log" \
-    lintian --fail-on error --allow-root "$root/build/packages/$1"/*.deb
+    lintian --fail-on error --allow-root "${debs[@]}"
   say "packages are in build/packages/$1/"
 }
