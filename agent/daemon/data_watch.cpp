@@ -11,7 +11,7 @@ namespace signet {
 namespace {
 
 constexpr Duration kDataLookEvery = std::chrono::seconds(1);
-constexpr Duration kReportEvery = std::chrono::minutes(1);
+constexpr Duration kDataReportEvery = std::chrono::minutes(1);
 constexpr int kTimesAsLong = 20;
 
 }  // namespace
@@ -62,7 +62,7 @@ void DataWatch::take(const Found& found, const Tell& tell) {
   }
   if (!unreported_ || now < next_report_) return;
   unreported_ = false;
-  next_report_ = now + kReportEvery;
+  next_report_ = now + kDataReportEvery;
   tell(summary_);
 }
 
