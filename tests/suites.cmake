@@ -12,6 +12,10 @@
 set(signet_suites ${CMAKE_CURRENT_BINARY_DIR}/suites.list)
 file(WRITE ${signet_suites} "")
 
+# ./dev gives ctest two slots for each of two cores. A test that computes takes two, and one of real time, which mostly
+# waits, takes one.
+set(signet_busy_slots 2)
+
 # The folder of a file, from the root of the tree.
 function(signet_folder_of result file)
   get_filename_component(folder ${CMAKE_CURRENT_SOURCE_DIR}/${file} DIRECTORY)
@@ -50,14 +54,16 @@ function(signet_discover_tests program module folder speed tags)
     set(threads LABELS threads)
   endif()
   signet_has_real_time(has_real_time ${folder})
+  set(slots ${signet_busy_slots})
   if(has_real_time)
+    set(slots 1)
     set(real_time LABELS realtime)
     file(APPEND ${signet_suites} "${folder} realtime ${program}\n")
   endif()
   # Skipped tests are counted as such: SKIP of tests/support/catch.hpp, unless something failed.
   catch_discover_tests(${program} TEST_PREFIX "${module}: " TEST_SPEC "${filter}"
     PROPERTIES SKIP_REGULAR_EXPRESSION "no failure, something was skipped" TIMEOUT ${signet_test_seconds}
-               LABELS ${folder} LABELS ${speed} ${parsers} ${threads} ${real_time})
+               PROCESSORS ${slots} LABELS ${folder} LABELS ${speed} ${parsers} ${threads} ${real_time})
 endfunction()
 
 # signet_add_tests(MODULE [PROGRAM NAME] [SLOW] SOURCES files... LINK targets...): Catch2 tests in the program
@@ -121,8 +127,12 @@ function(signet_add_script name script)
   endif()
   signet_folder_of(folder ${script})
   set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} SKIP_RETURN_CODE 4 LABELS "${folder};${speed}")
+  # ctest starts the tests with the highest cost first, so that no long one runs alone at the end.
   if(ARG_LONG)
     set_property(TEST ${name} APPEND PROPERTY LABELS long)
+    set_tests_properties(${name} PROPERTIES COST 200)
+  elseif(ARG_SLOW)
+    set_tests_properties(${name} PROPERTIES COST 50)
   endif()
   foreach(argument ${ARG_UNPARSED_ARGUMENTS})
     if(argument MATCHES "<TARGET_FILE(_DIR)?:(.*)>")
@@ -135,5 +145,7 @@ function(signet_add_script name script)
   if(has_real_time OR ARG_REAL_TIME)
     set_property(TEST ${name} APPEND PROPERTY LABELS realtime)
     file(APPEND ${signet_suites} "${folder} realtime ${needs}\n")
+  else()
+    set_tests_properties(${name} PROPERTIES PROCESSORS ${signet_busy_slots})
   endif()
 endfunction()

@@ -1,6 +1,6 @@
 if(NOT CMAKE_CROSSCOMPILING)
   # Scripts with several busy fleets take so many slots of ctest, or all if it has fewer. The nights mostly wait.
-  set(fleets_processors 4)
+  set(fleets_processors 3)
   set(name "lifecycle: no event loses a model or a user's file, or stops a board")
   signet_add_script(${name} lifecycle_test.py ${PROJECT_BINARY_DIR} LONG TIMEOUT 900 NEEDS signet_programs)
   set_tests_properties(${name} PROPERTIES PROCESSORS ${fleets_processors})

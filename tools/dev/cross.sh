@@ -54,7 +54,7 @@ test_once() { # ARCH [CTEST ARGUMENT...]
   local passed=$root/build/$1/passed sum
   sum=$(sum_of_programs "$1")
   if (($# == 1)) && [[ -f $passed && $(<"$passed") == "$sum" ]]; then
-    say "these programs passed their tests before ('./dev cross $1 -- -j2' runs them again)"
+    say "these programs passed their tests before ('./dev cross $1 -- -j4' runs them again)"
     return
   fi
   run_ctest "$@"

@@ -190,7 +190,7 @@ run_ctest() { # PRESET [CTEST ARGUMENT...]
   started=$(now_ms)
   say "testing $preset"
   if [[ $preset =~ ^(asan|tsan)$ ]]; then reports=$(mktemp -d) && collect_reports_in "$reports"; fi
-  (cd "$root" && ctest --preset "$preset" --output-on-failure --no-label-summary -j 2 "$@") 2>&1 |
+  (cd "$root" && ctest --preset "$preset" --output-on-failure --no-label-summary -j 4 "$@") 2>&1 |
     tee "$log" | show_only_failures || code=${PIPESTATUS[0]}
   say "tested in $(seconds_since "$started"); every test is in ${log#"$root"/}"
   if [[ -n $reports ]]; then check_reports_in "$reports" || code=1; fi
