@@ -68,7 +68,7 @@ jobs:
           path: ${{ env.CCACHE_DIR }}
           key: ccache-${{ matrix.group }}-${{ github.sha }}
           restore-keys: ccache-${{ matrix.group }}-
-      - run: .ci/run ${{ matrix.group }}
+      - run: .ci/run --minutes 170 ${{ matrix.group }}
       - uses: actions/cache/save@v5
         if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}
         with:
