@@ -96,6 +96,7 @@ set(CPACK_DEBIAN_CLI_DESCRIPTION "federated training by sign votes: the operator
 set(signet_sysusers "systemd | systemd-standalone-sysusers")
 set(CPACK_DEBIAN_AGENT_PACKAGE_DEPENDS "${signet_sysusers}")
 set(CPACK_DEBIAN_COORDINATOR_PACKAGE_DEPENDS "${signet_sysusers}")
+set(CPACK_DEBIAN_COORDINATOR_PACKAGE_BREAKS "signet (<< 0.8)")  # The retraining unit passes --overdue-after.
 # Weather downloads may use old names of time zones, which Debian 13 has moved out of tzdata.
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "tzdata, tzdata-legacy")
 set(CPACK_DEBIAN_AGENT_PACKAGE_SUGGESTS "libnss-mdns, avahi-daemon, avahi-utils, python3-numpy, python3-torch")
