@@ -8,7 +8,7 @@ import shutil
 import signal
 import time
 
-from fleet import Fleet, end, options_of, require, run, text_of, wait_until
+from fleet import Fleet, end, options_of, require, run, wait_until
 
 LIAR = 3
 
@@ -63,7 +63,7 @@ def coordinator_killed(fleet, seconds):
     fleet.coordinator.wait()
     fleet.start_coordinator()
     pause = longest_pause(fleet, seconds)
-    require("resuming run" in text_of(fleet.coordinator), "a run goes on where it was")
+    require("resuming run" in fleet.coordinator.text(), "a run goes on where it was")
     require(fleet.must_round() > before, "a run goes on where it was")
     return pause, "all agents came back"
 
@@ -82,7 +82,7 @@ def garbage(fleet, seconds):
     peer = fleet.start("hostile", fleet.program("hostile_peer"), "garbage", str(fleet.port), str(seconds), "1")
     pause = longest_pause(fleet, seconds)
     wait_until(lambda: peer.poll() is not None, 30, "the end of the garbage")
-    return pause, f"{text_of(peer).strip()} connections with garbage"
+    return pause, f"{peer.text().strip()} connections with garbage"
 
 
 def not_a_number(fleet, seconds):

@@ -12,12 +12,12 @@ import shutil
 import signal
 import sqlite3
 import struct
-import subprocess
 import sys
 import tempfile
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "support"))
+from daemons import BaseFleet  # noqa: E402
 from ports import free_ports  # noqa: E402
 from waiting import poll  # noqa: E402
 
@@ -85,14 +85,14 @@ def write_data(folder, samples=800, tests=400):
             file.write(struct.pack(">2I", 2049, count) + bytes(labels))
 
 
-class Fleet:
+class Fleet(BaseFleet):
     """One run: its folder, its coordinator and its agents. A context manager that ends all its processes."""
 
     def __init__(self, options, name, **knobs):
         self.options = options
         self.knobs = KNOBS | knobs
         self.agents_count = self.knobs["agents"]
-        self.folder = os.path.join(options.folder, name)
+        super().__init__(os.path.join(options.folder, name), os.environ | {"OMP_NUM_THREADS": "1"})
         self.port = free_ports()
         self.address = f"tcp://127.0.0.1:{self.port}"
         self.listen = self.address
@@ -101,7 +101,6 @@ class Fleet:
         self.control = os.path.join(self.short, "control")
         self.coordinator = None
         self.agents = {}
-        self.starts = 0
         write_data(self.path("data"))
         with open(self.path("job.toml"), "w") as file:
             file.write(JOB.format(**self.knobs))
@@ -110,29 +109,18 @@ class Fleet:
         return self
 
     def __exit__(self, kind, error, trace):
-        for process in [self.coordinator, *self.agents.values()]:
-            end(process)
+        self.kill()
         shutil.rmtree(self.short, ignore_errors=True)
         if kind is not None and kind is not KeyboardInterrupt:
-            self.tell_logs()
-
-    def path(self, name):
-        return os.path.join(self.folder, name)
+            print(self.story(), file=sys.stderr)
 
     def program(self, name):
         places = {"signet": "cli", "signet-coordinator": "coordinator", "signet-agent": "agent"}
         return os.path.join(self.options.build, places.get(name, "tests/faults"), name)
 
-    def start(self, role, *command, before=(), stdin=subprocess.DEVNULL):
-        """A process that dies with this one; what it says goes into ROLE-N.log."""
-        self.starts += 1
-        log = self.path(f"{role}-{self.starts}.log")
-        with open(log, "w") as file:
-            process = subprocess.Popen([*before, "setpriv", "--pdeathsig", "KILL", *command], stdin=stdin,
-                                       stdout=file, stderr=subprocess.STDOUT, cwd=self.folder,
-                                       env=os.environ | {"OMP_NUM_THREADS": "1"})
-        process.log, process.role = log, role
-        return process
+    def start(self, role, *command, before=()):
+        """Each start has a log of its own, ROLE-N.log."""
+        return super().start(f"{role}-{len(self.daemons) + 1}", *before, *command)
 
     def start_coordinator(self, *more, before=()):
         self.coordinator = self.start("coordinator", self.program("signet-coordinator"), "run", self.path("job.toml"),
@@ -159,8 +147,7 @@ class Fleet:
 
     def ask(self, what):
         """The answer to `signet WHAT --json`; None when nobody answers."""
-        answer = subprocess.run([self.program("signet"), what, "--json", "--control", self.control,
-                                 "--timeout-s", "2"], capture_output=True, text=True)
+        answer = self.execute(self.program("signet"), what, "--json", "--control", self.control, "--timeout-s", "2")
         return json.loads(answer.stdout) if answer.returncode == 0 else None
 
     def must_ask(self, what):
@@ -183,7 +170,7 @@ class Fleet:
     def await_round(self, least, seconds=60):
         """Waits for a round of at least `least`; the round."""
         def reached():
-            require(self.coordinator.poll() is None, "the coordinator ended: " + text_of(self.coordinator)[-500:])
+            require(self.coordinator.poll() is None, "the coordinator ended: " + self.coordinator.text()[-500:])
             now = self.round()
             return now if now is not None and now >= least else None
         return wait_until(reached, seconds, f"round {least}")
@@ -217,7 +204,7 @@ class Fleet:
         self.start_coordinator("--rounds", str(stopped + rounds))
         require(self.coordinator.wait(120) == 0, "the coordinator must end with 0")
         for index, agent in self.agents.items():
-            require(agent.wait(60) == 0, f"agent {index} must end with 0: {text_of(agent)[-500:]}")
+            require(agent.wait(60) == 0, f"agent {index} must end with 0: {agent.text()[-500:]}")
         figures = self.figures()
         require(figures["rounds"] == stopped + rounds, "all rounds must be done")
         require(figures["replicas_equal"] is True, "all replicas must be equal")
@@ -236,11 +223,6 @@ class Fleet:
                 f"the state file has {count} rounds from {first} to {last}")
         return count
 
-    def tell_logs(self):
-        for process in [self.coordinator, *self.agents.values()]:
-            if process is not None:
-                print(f"--- the end of {os.path.basename(process.log)}\n{text_of(process)[-1500:]}", file=sys.stderr)
-
 
 def undisturbed(options, name, rounds, **knobs):
     """The figures of the same job with `rounds` rounds when nothing happens to it."""
@@ -248,11 +230,6 @@ def undisturbed(options, name, rounds, **knobs):
         fleet.start_all("--rounds", str(rounds))
         require(fleet.coordinator.wait(3600) == 0, "an undisturbed run must end with 0")
         return fleet.figures()
-
-
-def text_of(process):
-    with open(process.log, errors="replace") as file:
-        return file.read()
 
 
 def end(process):

@@ -7,7 +7,7 @@ without an end, which costs all connections again and again), and at once when i
 """
 import time
 
-from fleet import Fleet, memory_of, options_of, require, run, text_of, wait_until
+from fleet import Fleet, memory_of, options_of, require, run, wait_until
 
 MIB = 1 << 20
 # Attack, the reason under which its messages are counted (none: they never become messages), and how much more
@@ -37,10 +37,10 @@ def attack(fleet, name, reason, room, options):
     peer = fleet.start("hostile", fleet.program("hostile_peer"), name, str(fleet.port), str(options.seconds), "1")
     pace, most = watch(fleet, options.seconds)
     wait_until(lambda: peer.poll() is not None, 60, f"the end of {name}")
-    require(peer.poll() == 0, f"hostile_peer failed: {text_of(peer)}")
-    require(fleet.coordinator.poll() is None, f"{name}: the coordinator died: {text_of(fleet.coordinator)[-1000:]}")
+    require(peer.poll() == 0, f"hostile_peer failed: {peer.text()}")
+    require(fleet.coordinator.poll() is None, f"{name}: the coordinator died: {fleet.coordinator.text()[-1000:]}")
     status = fleet.must_ask("status")
-    row = {"attack": name, "count": int(text_of(peer)), "rounds_per_second": round(pace, 1),
+    row = {"attack": name, "count": int(peer.text()), "rounds_per_second": round(pace, 1),
            "memory_more_mib": round((most - before) / MIB, 1), "memory_bound_mib": room // MIB,
            "refused": status["refused"].get(reason, 0) - refused if reason else 0, "reason": reason or ""}
     require(row["count"] > 0, f"{name}: nothing was attacked")

@@ -10,7 +10,7 @@ import re
 import statistics
 import time
 
-from fleet import Fleet, options_of, require, run, text_of, undisturbed, wait_until
+from fleet import Fleet, options_of, require, run, undisturbed, wait_until
 
 # No board misses a round while the coordinator is away, however busy this machine is.
 PATIENT = dict(units=256, deadline_min_s=100, deadline_max_s=100, rejoin_s=60, heartbeat_s=0.2, silence_s=20)
@@ -32,7 +32,7 @@ def await_instant(fleet, rng, since):
 
 def goes_on_at(coordinator):
     """Where a coordinator that was started after a kill said that it goes on; None if it did not live to say so."""
-    found = re.search(r"resuming run .* at round (\d+)", text_of(coordinator))
+    found = re.search(r"resuming run .* at round (\d+)"(coordinator))
     return int(found[1]) if found else None
 
 
@@ -45,7 +45,7 @@ def check_back(coordinator):
 def check_no_resync(fleet):
     """Agents follow by updates alone: one that is ahead of the saved rounds would need a snapshot."""
     for process in fleet.agents.values():
-        taken = re.search(r"fetching the coordinator's model|caught up by snapshot", text_of(process))
+        taken = re.search(r"fetching the coordinator's model|caught up by snapshot"(process))
         require(taken is None, f"{process.log}: an agent was ahead of what was saved")
 
 

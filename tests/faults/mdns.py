@@ -10,7 +10,7 @@ import subprocess
 import sys
 import time
 
-from fleet import Fleet, end, options_of, require, run, text_of, wait_until
+from fleet import Fleet, end, options_of, require, run, wait_until
 
 PORT = 7300
 LAB, PI, LAB_LATER = "192.0.2.1", "192.0.2.2", "192.0.2.77"
@@ -134,7 +134,7 @@ def body(options, rows):
         fleet.start_keyed()
         fleet.join()
         fleet.start_looking()
-        wait_until(lambda: "mDNS found no coordinator" in text_of(fleet.agents[0]), 30,
+        wait_until(lambda: "mDNS found no coordinator" in fleet.agents[0].text(), 30,
                    "an agent says that nobody is announced")
 
         def found():

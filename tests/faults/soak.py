@@ -12,7 +12,7 @@ import signal
 import statistics
 import time
 
-from fleet import Fleet, memory_of, options_of, require, run, text_of
+from fleet import Fleet, memory_of, options_of, require, run
 
 STAY = (0, 1)
 GUESTS = 8
@@ -38,7 +38,7 @@ def churn(fleet, rng, guests):
     index = rng.choice([2, 3, *range(fleet.agents_count, fleet.agents_count + GUESTS)])
     agent = fleet.agents.get(index)
     require(agent is None or agent.poll() in (None, 0, -signal.SIGKILL),
-            f"{agent and agent.role} ended of itself with {agent and agent.poll()}")
+            f"{agent and agent.log.name} ended of itself with {agent and agent.poll()}")
     if agent is not None and agent.poll() is None:
         agent.kill() if rng.random() < 0.5 else agent.terminate()
         agent.wait()
@@ -91,7 +91,7 @@ def body(options, rows):
             require(fleet.coordinator.poll() is None, "the coordinator ended")
             for index in STAY:
                 agent = fleet.agents[index]
-                require(agent.poll() is None, f"{agent.role}, which stays, ended: {text_of(agent)[-500:]}")
+                require(agent.poll() is None, f"{agent.log.name}, which stays, ended: {agent.text()[-500:]}")
             if len(rows) % 30 == 0:
                 row = rows[-1]
                 print(f"{row['seconds'] / 60:5.1f} min  round {row['round']:>9}  coordinator "

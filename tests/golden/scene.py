@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from daemons import BaseFleet, Daemon  # noqa: E402
 from ports import free_ports  # noqa: E402
 from waiting import wait_for  # noqa: E402
 
@@ -78,14 +79,13 @@ def tensors_of(path: Path) -> dict[str, tuple[float, ...]]:
             for name, (begin, end) in places.items()}
 
 
-class Scene:
+class Scene(BaseFleet):
     """A scratch folder with the files of `sources`. After an exception, it prints the logs of its programs."""
 
     def __init__(self, programs: Programs, *sources: Path, folder: Path | None = None) -> None:
         self.programs = programs
-        self.folder = folder or Path(tempfile.mkdtemp(prefix="signet-golden-"))
-        self.environment = {**os.environ, "XDG_CACHE_HOME": str(self.folder / "cache")}
-        self.processes: list[subprocess.Popen[bytes]] = []
+        folder = folder or Path(tempfile.mkdtemp(prefix="signet-golden-"))
+        super().__init__(folder, {**os.environ, "XDG_CACHE_HOME": str(folder / "cache")}, WAIT_S)
         for source in sources:
             for file in filter(Path.is_file, source.iterdir()):
                 shutil.copy(file, self.folder)
@@ -97,39 +97,32 @@ class Scene:
 
     def __exit__(self, error: object, *_: object) -> None:
         self.kill()
-        for log in sorted(self.folder.glob("*.log")) if error else []:
-            print(f"--- {log.name}\n{log.read_text()}")
+        if error:
+            print(self.story())
         shutil.rmtree(self.folder)
-
-    def start(self, name: str, *command: str, **variables: str) -> subprocess.Popen[bytes]:
-        """Starts a program with these further environment variables. Its output goes to NAME.log."""
-        with open(self.folder / f"{name}.log", "ab") as log:
-            self.processes.append(
-                subprocess.Popen(command, cwd=self.folder, env=self.environment | variables, stdout=log, stderr=log))
-        return self.processes[-1]
 
     def log(self, name: str) -> str:
         return (self.folder / f"{name}.log").read_text()
 
-    def start_coordinator(self, *options: str) -> subprocess.Popen[bytes]:
+    def start_coordinator(self, *options: str) -> Daemon:
         return self.start("coordinator", self.programs.coordinator, "run", "job.toml", "--config", "coordinator.toml",
                           "--listen", self.address, "--state", "run.signet", *options)
 
-    def serve(self) -> subprocess.Popen[bytes]:
+    def serve(self) -> Daemon:
         """Starts `signet-coordinator serve`, and waits until it answers."""
         coordinator = self.start("coordinator", self.programs.coordinator, "serve", "--config", "coordinator.toml",
                                  "--listen", self.address)
         wait_for(lambda: self.run("status", "--control", "serve.signet.control").returncode == 0, "the coordinator")
         return coordinator
 
-    def start_agent(self, board: str, *options: str) -> subprocess.Popen[bytes]:
+    def start_agent(self, board: str, *options: str) -> Daemon:
         (self.folder / f"{board}.toml").write_text(
             f'model.file = "{board}.safetensors"\ntrainer.socket = "{self.folder}/{board}.sock"\n'
             f'privacy.ledger = "{board}.ledger"\nguest.too_hot_c = 150\n')
         return self.start(board, self.programs.agent, "run", "--config", f"{board}.toml", "--name", board,
                           "--coordinator", self.address, *options)
 
-    def start_agents(self, tables: Path | None = None) -> list[subprocess.Popen[bytes]]:
+    def start_agents(self, tables: Path | None = None) -> list[Daemon]:
         """With the tables in this folder, or else for trainers."""
         return [self.start_agent(board, *(["--data", str(tables / f"{board}.csv")] if tables else []))
                 for board in BOARDS]
@@ -140,19 +133,13 @@ class Scene:
         link.settimeout(WAIT_S)
         return link
 
-    def kill(self) -> None:
-        for process in self.processes:
-            process.kill()
-            process.wait()
-
     def finish(self) -> None:
         """Waits for all programs, which must succeed."""
-        codes = [process.wait(WAIT_S) for process in self.processes]
+        codes = [process.wait(WAIT_S) for process in self.daemons]
         assert not any(codes), f"exit codes {codes}"
 
     def run(self, *command: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run([self.programs.cli, *command], cwd=self.folder, env=self.environment,
-                              capture_output=True, text=True, timeout=WAIT_S, check=False)
+        return self.execute(self.programs.cli, *command)
 
     def signet(self, *command: str) -> str:
         """The output of a command of `signet`, which must succeed."""

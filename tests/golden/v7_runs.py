@@ -28,6 +28,6 @@ def start_run(scene: Scene, until: int = -1) -> None:
 def finish_killed_run(scene: Scene) -> list[float]:
     """Returns the final parameters."""
     start_run(scene)
-    assert scene.processes[0].wait(WAIT_S) == 0
+    assert scene.daemons[0].wait(WAIT_S) == 0
     (parameters,) = tensors_of(scene.folder / "run.safetensors").values()
     return list(parameters)

@@ -116,7 +116,7 @@ class Absence(FleetCase):
         self.train({"data.features": '["level"]'})
         service = Daemon([self.fleet.program("signet-agent"), "predict", "a.j.safetensors", "--config", "agent.toml"],
                          folder, self.fleet.path("logs", "predict"))
-        self.addCleanup(lambda: (service.process.kill(), service.process.wait()))
+        self.addCleanup(service.crash)
         wait_for("the service", lambda: "waiting for new samples" in service.text())
         self.fleet.ask("rename", "a", "attic")
         self.fleet.agents = {"attic": agent}

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 
 from lifecycle_test import copy_programs
-from processes import Daemon, environment, wait_for
+from processes import Daemon, clean_environment, wait_for
 from retrained_fleet import RetrainedFleet, content, write
 from retraining_test import JOB, rows
 
@@ -47,7 +47,7 @@ class BoardSystem(unittest.TestCase):
         return place
 
     def output(self, *command: str, code: int | None = None) -> str:
-        done = subprocess.run(command, cwd=self.folder, env=environment(self.folder), text=True,
+        done = subprocess.run(command, cwd=self.folder, env=clean_environment(self.folder), text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
         if code is not None:
             self.assertEqual(done.returncode, code, done.stdout)
@@ -74,8 +74,8 @@ class BoardSystem(unittest.TestCase):
     def follow(self, path: str) -> Daemon:
         daemon = Daemon([*as_user(AGENT), self.agent, "predict", "m.safetensors", "--follow", path, "--json"],
                         self.folder, tempfile.mktemp(dir=self.folder))
-        self.addCleanup(daemon.process.wait)
-        self.addCleanup(daemon.process.kill)
+        self.addCleanup(daemon.wait)
+        self.addCleanup(daemon.kill)
         return daemon
 
     def test_no_command_says_that_a_file_in_a_closed_folder_is_missing(self) -> None:

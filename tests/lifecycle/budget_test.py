@@ -14,7 +14,7 @@ import unittest
 from typing import Any
 
 from lifecycle_test import become_ordinary_user, copy_programs
-from processes import LONG_S, environment, wait_for
+from processes import LONG_S, clean_environment, wait_for
 from retrained_fleet import RetrainedFleet, content, labels, write
 
 CONFIGURATION, REFUSED, FAILED = 3, 7, 8
@@ -63,7 +63,7 @@ class Privacy(unittest.TestCase):
 
     def agent(self, board: str, *arguments: str, code: int = 0, **variables: str) -> str:
         done = subprocess.run([self.fleet.program("signet-agent"), *arguments, "--config", "agent.toml"],
-                              cwd=self.fleet.path(board), env=environment(self.fleet.folder, **variables),
+                              cwd=self.fleet.path(board), env=clean_environment(self.fleet.folder, **variables),
                               capture_output=True, text=True, timeout=LONG_S, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr

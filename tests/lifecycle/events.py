@@ -184,7 +184,7 @@ def diverge(fleet: Fleet) -> None:
     fleet.job = replace(job, endless=False, rate=1000, linear_layers=6, start="", evaluation="none")
     fleet.start_coordinator("--fresh", "--rounds", "1")
     fleet.start_boards()
-    require(fleet.coordinator.wait() != 0, "the coordinator of a diverged run reports success")
+    require(fleet.coordinator.wait(fleet.limit_s) != 0, "the coordinator of a diverged run reports success")
     for board in fleet.boards:
         board.agent.end()
     for folder, models in zip(folders, before):

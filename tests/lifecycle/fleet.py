@@ -11,8 +11,7 @@ from typing import Any
 import tables
 from model_files import write_foreign_model
 from plan import HIDDEN, BoardPlan, Plan
-from processes import Daemon, output_of, require, wait_for
-from slow_link import SlowLink
+from processes import BaseFleet, Daemon, Proxy, output_of, require, wait_for
 
 
 def write_text(path: str, text: str) -> None:
@@ -43,11 +42,12 @@ class Board:
         write_text(os.path.join(folder, "agent.toml"), text)
 
 
-class Fleet:
+class Fleet(BaseFleet):
     coordinator: Daemon
 
     def __init__(self, plan: Plan, folder: str, programs: str) -> None:
-        self.folder, self.programs, self.job = folder, programs, plan.job
+        super().__init__(folder, {})
+        self.programs, self.job = programs, plan.job
         self.dice = random.Random(f"events {plan.seed}")
         self.boards = [Board(board, os.path.join(folder, board.name), self.dice) for board in plan.boards]
         self.home = os.path.join(folder, "coordinator")
@@ -57,8 +57,8 @@ class Fleet:
         starts = os.path.join(self.home, "starts")
         os.mkdir(starts)
         write_foreign_model(os.path.join(starts, "foreign.safetensors"), [(HIDDEN, 2), (HIDDEN, 6)], self.dice)
-        self.link = SlowLink()
-        self.daemons: list[Daemon] = []
+        # One address for all coordinators. With the delay, a run needs little processor time while the test waits.
+        self.link = Proxy(delay_s=0.03)
         self.run = ""
         # What rules.py has seen: the best evaluation of each run, and its last round in each folder.
         self.best: dict[str, tuple[float, int]] = {}
@@ -69,11 +69,7 @@ class Fleet:
 
     def __exit__(self, *_: object) -> None:
         self.link.close()
-        for daemon in self.daemons:
-            daemon.end(signal.SIGKILL)
-
-    def story(self) -> str:
-        return "".join(f"--- {os.path.basename(daemon.log)}\n{daemon.text()[-1500:]}" for daemon in self.daemons[-4:])
+        self.kill()
 
     def signet(self, *words: str) -> str:
         return output_of([os.path.join(self.programs, "signet"), *words], self.home)
@@ -81,10 +77,9 @@ class Fleet:
     def ask(self, question: str) -> Any:
         return json.loads(self.signet(question, "--json", "--state", self.job.name + ".signet", "--timeout-s", "60"))
 
-    def start(self, role: str, folder: str, command: list[str], **variables: str) -> Daemon:
-        log = os.path.join(self.folder, f"{len(self.daemons)}-{role}.log")
-        self.daemons.append(Daemon([os.path.join(self.programs, command[0]), *command[1:]], folder, log, **variables))
-        return self.daemons[-1]
+    def launch(self, role: str, folder: str, command: list[str], **variables: str) -> Daemon:
+        program = os.path.join(self.programs, command[0])
+        return self.start_in(folder, f"{len(self.daemons)}-{role}", program, *command[1:], **variables)
 
     def start_coordinator(self, *options: str) -> None:
         if "--fresh" in options:
@@ -95,7 +90,7 @@ class Fleet:
         self.start_daemon("run", "job.toml", "--json", "report.json", *options)
 
     def start_daemon(self, *words: str) -> None:
-        self.coordinator = daemon = self.start("coordinator", self.home, [
+        self.coordinator = daemon = self.launch("coordinator", self.home, [
             "signet-coordinator", *words, "--listen", "tcp://127.0.0.1:0", "--encryption", "on", "--page", "",
             "--progress", "none"])
 
@@ -113,7 +108,7 @@ class Fleet:
 
     def start_board(self, board: Board) -> None:
         variables = {"STATE_DIRECTORY": board.folder} if board.plan.models == "service" else {}
-        board.agent = self.start(board.name, board.folder, [
+        board.agent = self.launch(board.name, board.folder, [
             "signet-agent", "run", "--config", "agent.toml", "--coordinator", self.link.address], **variables)
 
     def start_boards(self) -> None:
@@ -138,7 +133,7 @@ class Fleet:
         def answers() -> dict[str, int]:
             require(self.coordinator.runs(), "the coordinator has ended")
             for board in self.boards:
-                require(board.agent.runs(), f"{board.name} has ended with {board.agent.process.returncode}")
+                require(board.agent.runs(), f"{board.name} has ended with {board.agent.returncode}")
             known = {agent["name"]: agent for agent in self.ask("agents")["agents"]}
             return {board.name: known.get(board.name, {}).get("abstentions" if board.plan.pauses else "votes") or 0
                     for board in self.boards}

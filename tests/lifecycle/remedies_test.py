@@ -229,7 +229,7 @@ class Remedies(FleetCase):
         self.begin()
         self.fleet.ask("start", "job.toml", "--rounds", "100000000")
         wait_for("rounds", lambda: self.fleet.ask("status")["state"] == "collecting", 0.02)
-        coordinator, limits = self.fleet.coordinator.starts[-1].process.pid, resource.getrlimit(resource.RLIMIT_FSIZE)
+        coordinator, limits = self.fleet.coordinator.starts[-1].pid, resource.getrlimit(resource.RLIMIT_FSIZE)
         resource.prlimit(coordinator, resource.RLIMIT_FSIZE, (1, limits[1]))
         self.assertIn("check that its folder can be written", self.remedy("cannot_save"))
         resource.prlimit(coordinator, resource.RLIMIT_FSIZE, limits)

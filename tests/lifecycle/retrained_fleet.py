@@ -4,17 +4,12 @@ import json
 import os
 import signal
 import subprocess
-import sys
 import threading
 import time
 from typing import Any
 
 from moving_calendar import Calendar, clean_up_after
-from processes import LONG_S, Daemon, environment, require, wait_for
-from slow_link import SlowLink
-
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "support"))
-from ports import free_ports  # noqa: E402
+from processes import LONG_S, BaseFleet, Daemon, Proxy, clean_environment, free_ports, require, wait_for
 
 
 def write(path: str, text: str) -> None:
@@ -50,9 +45,9 @@ class Service:
                     if self.stopped.is_set():
                         return
                     self.starts.append(Daemon(command, folder, f"{logs}.{len(self.starts)}.log", **variables))
-                self.codes.append(self.starts[-1].process.wait())
+                self.codes.append(self.starts[-1].wait())
                 if "LD_PRELOAD" in variables:
-                    clean_up_after(self.starts[-1].process.pid)
+                    clean_up_after(self.starts[-1].pid)
                 self.stopped.wait(0.05)
 
         self.thread = threading.Thread(target=keep_running, daemon=True)
@@ -60,27 +55,29 @@ class Service:
         wait_for("the start of a program", lambda: self.starts)
 
     def kill(self) -> None:
-        self.starts[-1].process.kill()
+        self.starts[-1].kill()
 
     def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
         with self.lock:
             self.stopped.set()
-            self.starts[-1].process.send_signal(how)
+            self.starts[-1].send_signal(how)
         self.thread.join(LONG_S)
 
     def text(self) -> str:
         return "".join(start.text() for start in self.starts)
 
 
-class RetrainedFleet:
+class RetrainedFleet(BaseFleet):
     """Each board has a folder with its state, and reads data/log.csv there."""
 
     def __init__(self, programs: str, folder: str, configuration: str = "", keys: bool = False,
                  command: tuple[str, ...] = ("run",), moves_date: bool = False) -> None:
-        self.programs, self.folder, self.keys, self.command = programs, folder, keys, command
-        self.address = f"tcp://127.0.0.1:{free_ports()}"
+        super().__init__(folder, {}, 2 * LONG_S)
+        self.programs, self.keys, self.command = programs, keys, command
+        self.port = free_ports()
+        self.address = f"tcp://127.0.0.1:{self.port}"
         self.agents: dict[str, Service] = {}
-        self.links: list[SlowLink] = []
+        self.links: list[Proxy] = []
         os.makedirs(self.path("logs"))
         write(self.path("coordinator.toml"), f'{configuration}\nlisten = "{self.address}"\npage = ""\n'
               f'encryption = "{"on" if keys else "auto"}"\n')
@@ -88,16 +85,13 @@ class RetrainedFleet:
         self.calendar = Calendar(self.path("calendar")) if moves_date else None
         self.variables = self.calendar.variables if self.calendar else {}
 
-    def path(self, *parts: str) -> str:
-        return os.path.join(self.folder, *parts)
-
     def program(self, name: str) -> str:
         return os.path.join(self.programs, name)
 
     def serve(self, waits: bool = True) -> None:
         """Returns when the boards that are on have connected; without `waits`, when the coordinator answers."""
         command = [self.program("signet-coordinator"), "serve", "--config", "coordinator.toml", "--progress", "none"]
-        self.coordinator = Service(command, self.folder, self.path("logs", "coordinator"), **self.variables)
+        self.coordinator = Service(command, self.path(), self.path("logs", "coordinator"), **self.variables)
         self.await_coordinator()
         if waits and self.agents:
             wait_for("the boards to connect", lambda: self.connected() >= set(self.agents), 0.03)
@@ -119,16 +113,12 @@ class RetrainedFleet:
             link.close()
 
     def begin(self, *arguments: str) -> "subprocess.Popen[str]":
-        return subprocess.Popen([self.program("signet"), *arguments], cwd=self.folder, env=environment(self.folder),
+        return subprocess.Popen([self.program("signet"), *arguments], cwd=self.folder,
+                                env=clean_environment(self.folder),
                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
     def signet(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
-        with self.begin(*arguments) as process:
-            try:
-                out, errors = process.communicate(timeout=2 * LONG_S)
-            finally:
-                process.kill()
-        return subprocess.CompletedProcess(arguments, process.returncode, out, errors)
+        return self.execute(self.program("signet"), *arguments)
 
     def ask(self, *arguments: str) -> Any:
         done = self.signet(*arguments, "--json")
@@ -146,7 +136,7 @@ class RetrainedFleet:
         token = self.ask("token", "--name", name, "--address", self.address)["token"]
         subprocess.run([self.program("signet-agent"), "join", token, "--config", self.path(board, "agent.toml"),
                         "--data", self.log(board)],
-                       cwd=self.path(board), env=environment(self.folder), check=True, capture_output=True)
+                       cwd=self.path(board), env=clean_environment(self.folder), check=True, capture_output=True)
 
     def agent_command(self, board: str, configuration: str = "") -> list[str]:
         path, data = self.path(board, "agent.toml"), self.log(board)
@@ -175,8 +165,8 @@ class RetrainedFleet:
         self.switch_off(board)
         address, hour = self.address, (time.localtime().tm_hour + 12) % 24
         if delay_s:
-            self.links.append(SlowLink(delay_s))
-            self.links[-1].port, address = int(address.rpartition(":")[2]), self.links[-1].address
+            self.links.append(Proxy(self.port, delay_s))
+            address = self.links[-1].address
         hours = f'guest.hours = "{hour:02}:00-{hour:02}:30"' if paused else ""
         write(self.path(board, "agent.toml"),
               f'name = "{board}"\ncoordinator = "{address}"\ndata.path = "{self.log(board)}"\n{hours}\n')

@@ -9,7 +9,7 @@ from typing import Any
 
 from fleet import Fleet, write_text
 from plan import Job
-from processes import LONG_S, environment, require, wait_for
+from processes import LONG_S, clean_environment, require, wait_for
 
 
 class Served:
@@ -28,7 +28,7 @@ class Served:
     def command(self, *words: str) -> subprocess.CompletedProcess[str]:
         os.makedirs(self.desk, exist_ok=True)
         return subprocess.run([os.path.join(self.fleet.programs, "signet"), *words, "--control", self.control,
-                               "--timeout-s", "60"], cwd=self.desk, env=environment(self.desk), text=True,
+                               "--timeout-s", "60"], cwd=self.desk, env=clean_environment(self.desk), text=True,
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=LONG_S, check=False)
 
     def ask(self, *words: str) -> Any:
@@ -63,7 +63,7 @@ class Served:
         def status() -> Any:
             require(self.fleet.coordinator.runs(), "the coordinator has ended")
             for board in self.fleet.boards:
-                require(board.agent.runs() or board.agent.process.returncode == 0, f"{board.name} has failed")
+                require(board.agent.runs() or board.agent.returncode == 0, f"{board.name} has failed")
             now = self.ask("status")
             if now["state"] not in ("ending", "ended"):
                 self.fleet.start_boards()

@@ -49,7 +49,7 @@ class Staying(unittest.TestCase):
     def usage(self):
         """Of the idle agent: private memory in kB, threads and descriptors. Sanitizers keep freed memory."""
         self.fleet.await_boards()
-        process = Path(f"/proc/{self.agent.starts[0].process.pid}")
+        process = Path(f"/proc/{self.agent.starts[0].pid}")
         status = dict(re.findall(r"^(\w+):\s+(\d+)", (process / "status").read_text(), re.M))
         sanitized = int(status["VmSize"]) > 2 ** 32
         # An agent with a key hides its descriptors from ordinary users.

@@ -1,7 +1,6 @@
 """Boards with external trainers under `serve`, and what their runs cost in memory, disk and traffic."""
 from __future__ import annotations
 
-import contextlib
 import json
 import os
 import re
@@ -17,7 +16,9 @@ from pathlib import Path
 from typing import Any, Callable, Sequence
 
 import waiting
+from daemons import BaseFleet, Daemon
 from ports import free_ports
+from proxy import Proxy
 
 ROOT = Path(__file__).resolve().parents[2]
 WAIT_S = 240
@@ -52,39 +53,6 @@ def peak_bytes(process: subprocess.Popen[bytes]) -> int:
     return 1024 * figure_of(process, "status", "VmHWM")
 
 
-class CountingProxy:
-    """Passes connections on to a port of this machine, and counts their bytes."""
-
-    def __init__(self, port: int) -> None:
-        self._server = socket.create_server(("127.0.0.1", 0))
-        self.address = f"tcp://127.0.0.1:{self._server.getsockname()[1]}"
-        self._lock = threading.Lock()
-        self.bytes = {"up": 0, "down": 0}
-        threading.Thread(target=self._accept, args=(port,), daemon=True).start()
-
-    def _accept(self, port: int) -> None:
-        while True:
-            threading.Thread(target=self._serve, args=(self._server.accept()[0], port), daemon=True).start()
-
-    def _serve(self, board: socket.socket, port: int) -> None:
-        # The port is closed for a moment before each run. The board then tries again.
-        with board, contextlib.suppress(ConnectionError), socket.create_connection(("127.0.0.1", port)) as coordinator:
-            up = threading.Thread(target=self._copy, args=(board, coordinator, "up"), daemon=True)
-            up.start()
-            self._copy(coordinator, board, "down")
-            up.join()
-
-    def _copy(self, source: socket.socket, target: socket.socket, way: str) -> None:
-        with contextlib.suppress(OSError):
-            target.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            while data := source.recv(1 << 20):
-                with self._lock:
-                    self.bytes[way] += len(data)
-                target.sendall(data)
-        with contextlib.suppress(OSError):
-            target.shutdown(socket.SHUT_RDWR)
-
-
 class Watchdog:
     """Takes the messages that a service sends to systemd, and notes the longest time without one."""
 
@@ -103,21 +71,20 @@ class Watchdog:
             self.silence_s = max(self.silence_s, time.monotonic() - since)
 
 
-class OwnFleet:
+class OwnFleet(BaseFleet):
     """A coordinator with keys in a scratch folder below `parent`. `programs`: the folders of the three programs."""
 
     def __init__(self, programs: Sequence[str], parent: str | None = None) -> None:
-        self.folder = Path(tempfile.mkdtemp(prefix="signet-own-", dir=parent)).resolve()
+        folder = Path(tempfile.mkdtemp(prefix="signet-own-", dir=parent)).resolve()
         self.sockets = tempfile.mkdtemp(prefix="signet-")  # their paths must be short
         self.control = self.sockets + "/control"
-        self.environment = os.environ | {
+        super().__init__(folder, os.environ | {
             "PATH": ":".join([os.path.abspath(folder) for folder in programs] + [os.environ["PATH"]]),
             "OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1", "PYTHONPATH": str(ROOT / "python"),
-            "PYTHONDONTWRITEBYTECODE": "1", "XDG_CACHE_HOME": str(self.folder / "cache")}
-        self.processes: list[subprocess.Popen[bytes]] = []
-        self.agents: dict[str, subprocess.Popen[bytes]] = {}
+            "PYTHONDONTWRITEBYTECODE": "1", "XDG_CACHE_HOME": str(folder / "cache")}, WAIT_S)
+        self.agents: dict[str, Daemon] = {}
         port = free_ports()
-        self.proxy, self.watchdog = CountingProxy(port), Watchdog(self.sockets + "/notify")
+        self.proxy, self.watchdog = Proxy(port), Watchdog(self.sockets + "/notify")
         self.write("train.py", TRAINER)
         self.write("target.txt", "1")
         self.write("coordinator.toml", f'page = ""\nencryption = "on"\ncontrol = "{self.control}"\n')
@@ -130,34 +97,26 @@ class OwnFleet:
         return self
 
     def __exit__(self, error: object, *_: object) -> None:
-        for process in self.processes:
-            process.terminate()
-        for process in self.processes:
-            process.wait()
-        for log in sorted(self.folder.glob("*.log")) if error else []:
-            print(f"--- {log.name}\n{log.read_text()[-4000:]}", file=sys.stderr)
+        for daemon in self.daemons:
+            daemon.terminate()  # Unlike a kill, this also ends its trainer.
+        for daemon in self.daemons:
+            daemon.wait()
+        self.proxy.close()
+        if error:
+            print(self.story(), file=sys.stderr)
         shutil.rmtree(self.folder)
         shutil.rmtree(self.sockets)
 
     def write(self, name: str, text: str) -> None:
         (self.folder / name).write_text(text)
 
-    def start(self, name: str, *command: str, **variables: str) -> subprocess.Popen[bytes]:
-        """Its output goes to NAME.log."""
-        with open(self.folder / f"{name}.log", "ab") as log:
-            self.processes.append(
-                subprocess.Popen(command, cwd=self.folder, env=self.environment | variables, stdout=log, stderr=log))
-        return self.processes[-1]
-
     def kill_and_restart(self) -> None:
         """The new coordinator has the portable kernels, like one on another processor."""
-        self.coordinator.kill()
-        self.coordinator.wait()
+        self.coordinator.crash()
         self.coordinator = self.start("coordinator", *self._serve, SIGNET_KERNELS="portable")
 
     def run(self, *command: str) -> str:
-        done = subprocess.run(command, cwd=self.folder, env=self.environment, capture_output=True, text=True,
-                              timeout=WAIT_S, check=False)
+        done = self.execute(*command)
         assert done.returncode == 0, f"{command}: exit code {done.returncode}\n{done.stdout}{done.stderr}"
         return done.stdout
 

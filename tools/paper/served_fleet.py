@@ -3,28 +3,27 @@
 import contextlib
 import json
 import os
-import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import output
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/support"))
+from daemons import BaseFleet  # noqa: E402
 from ports import free_ports  # noqa: E402
+from waiting import poll  # noqa: E402
 
 SECONDS_MAX = 1800
 NOTHING_OFFERED = 12  # exit code of `signet start --wait`
 
 
-class Fleet:
+class Fleet(BaseFleet):
     """`logs` has the data of each board by its name. All other files are in `work`."""
 
     def __init__(self, binaries: Path, logs: dict[str, Path], work: Path) -> None:
         self.binaries, self.logs, self.work = binaries, logs, work
-        self.environment = {**os.environ, "HOME": str(work)}
-        self.processes: list[subprocess.Popen] = []
+        super().__init__(work, {**os.environ, "HOME": str(work)}, SECONDS_MAX)
 
     def model_of(self, board: str) -> Path:
         return self.work / f"{board}.safetensors"
@@ -56,31 +55,27 @@ class Fleet:
 
     def stop(self) -> None:
         """An agent finishes writing its model before it ends."""
-        for process in reversed(self.processes):
-            process.terminate()
-            process.wait(SECONDS_MAX)
+        for daemon in reversed(self.daemons):
+            daemon.stop(limit_s=SECONDS_MAX)
 
     def serve(self, program: str, *arguments: str | Path) -> None:
-        with open(self.work / "log", "ab") as log:
-            self.processes.append(subprocess.Popen([self.binaries / program, "serve", *arguments], cwd=self.work,
-                                                   env=self.environment, stdout=log, stderr=log))
+        self.start(f"{len(self.daemons)}-{Path(program).name}", self.binaries / program, "serve", *arguments)
 
     def ask(self, *arguments: str | Path, may_fail: bool = False) -> dict:
-        done = subprocess.run([self.binaries / "cli/signet", *arguments, "--json"], cwd=self.work,
-                              env=self.environment, capture_output=True, text=True, timeout=SECONDS_MAX)
+        done = self.execute(self.binaries / "cli/signet", *arguments, "--json")
         if done.returncode not in (0, NOTHING_OFFERED) and not (may_fail and done.stdout):
             self.fail(f"signet {arguments[0]} has failed: {done.stdout}{done.stderr}")
         return json.loads(done.stdout)
 
     def wait_until(self, what: str, condition: Callable[[], bool]) -> None:
-        end = time.monotonic() + SECONDS_MAX
-        while not condition():
-            if time.monotonic() > end or any(process.poll() is not None for process in self.processes):
-                self.fail(f"gave up waiting for {what}")
-            time.sleep(0.2)
+        def has_lost_a_daemon() -> bool:
+            return not all(daemon.runs() for daemon in self.daemons)
+
+        if not poll(lambda: has_lost_a_daemon() or condition(), SECONDS_MAX, 0.2) or has_lost_a_daemon():
+            self.fail(f"gave up waiting for {what}")
 
     def fail(self, why: str) -> None:
-        output.fail(f"{why}\n{(self.work / 'log').read_text()}")
+        output.fail(f"{why}\n{self.story()}")
 
 
 @contextlib.contextmanager
@@ -92,6 +87,4 @@ def serving(binaries: Path, logs: dict[str, Path], work: Path) -> Iterator[Fleet
         yield fleet
         fleet.stop()
     finally:
-        for process in fleet.processes:
-            process.kill()
-            process.wait()
+        fleet.kill()

@@ -12,28 +12,10 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / "tests" / "support"))
+from daemons import BaseFleet, Daemon, clean_environment  # noqa: E402
 from ports import free_ports  # noqa: E402
-from waiting import wait_for  # noqa: E402
 
 PATH = os.pathsep.join([*(os.path.abspath(folder) for folder in sys.argv[1:4]), os.environ["PATH"], "/usr/sbin"])
-
-
-class Program:
-    """A running process, whose output and log go to one file."""
-
-    def __init__(self, process: "subprocess.Popen[bytes]", log: Path) -> None:
-        self.process, self.log = process, log
-
-    def output(self) -> str:
-        return self.log.read_text(errors="replace")
-
-    def stop(self) -> int:
-        self.process.terminate()
-        return self.process.wait(20)
-
-    def kill(self) -> None:
-        self.process.kill()
-        self.process.wait()
 
 
 class BrokerScene(unittest.TestCase):
@@ -41,44 +23,38 @@ class BrokerScene(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
-        self.programs: list[Program] = []
         self.port = free_ports()
         self.url = f"mqtt://signet:password@127.0.0.1:{self.port}"
         self.login = ["-h", "127.0.0.1", "-p", str(self.port), "-u", "signet", "-P", "password"]
-        self.environment = {"PATH": PATH, "LC_ALL": "C.UTF-8", "XDG_CACHE_HOME": str(self.folder / "cache"),
-                            **{key: value for key, value in os.environ.items() if key.endswith("SAN_OPTIONS")}}
+        self.fleet = BaseFleet(self.folder, clean_environment(self.folder, PATH=PATH, LC_ALL="C.UTF-8",
+                                                              XDG_CACHE_HOME=str(self.folder / "cache")))
+        self.addCleanup(self.fleet.kill)
         self.run_command("mosquitto_passwd", "-c", "-b", "users", "signet", "password")
         (self.folder / "broker.conf").write_text(f"listener {self.port} 127.0.0.1\npassword_file users\nuser root\n")
         # A copy, because Ubuntu's AppArmor profile lets the installed program read only /etc/mosquitto.
         shutil.copy(str(shutil.which("mosquitto", path=PATH)), self.folder)
         self.broker = self.start_broker()
 
-    def start(self, *command: str, **variables: str) -> Program:
-        log = self.folder / f"{len(self.programs)}-{Path(command[0]).name}.log"
-        with log.open("wb") as file:
-            program = Program(subprocess.Popen(command, cwd=self.folder, env=self.environment | variables,
-                                               stdin=subprocess.DEVNULL, stdout=file, stderr=file), log)
-        self.programs.append(program)
-        self.addCleanup(program.kill)
-        return program
+    def start(self, *command: str, **variables: str) -> Daemon:
+        return self.fleet.start(f"{len(self.fleet.daemons)}-{Path(command[0]).name}", *command, **variables)
 
     def run_command(self, *command: str, code: int = 0, data: bytes = b"") -> str:
         """Its output; its log if it is expected to fail."""
-        done = subprocess.run(command, cwd=self.folder, env=self.environment, input=data, capture_output=True,
+        done = subprocess.run(command, cwd=self.folder, env=self.fleet.environment, input=data, capture_output=True,
                               check=False)
         self.assertEqual(done.returncode, code, f"{command}\n{done.stderr.decode(errors='replace')}\n{self.story()}")
         return (done.stderr if code else done.stdout).decode()
 
     def story(self) -> str:
-        return "".join(f"--- {program.log.name}\n{program.output()[-1500:]}" for program in self.programs)
+        return self.fleet.story()
 
     def wait_for(self, condition: Callable[[], object]) -> None:
-        wait_for(condition, "a condition", pause_s=0.05, story=self.story)
+        self.fleet.wait_for(condition, "a condition")
 
-    def wait_for_words(self, program: Program, words: str) -> None:
-        self.wait_for(lambda: words in program.output())
+    def wait_for_words(self, program: Daemon, words: str) -> None:
+        self.wait_for(lambda: words in program.text())
 
-    def start_broker(self) -> Program:
+    def start_broker(self) -> Daemon:
         broker = self.start("./mosquitto", "-c", "broker.conf")
         self.wait_for_words(broker, "running")
         return broker
@@ -86,7 +62,7 @@ class BrokerScene(unittest.TestCase):
     def start_coordinator(self) -> None:
         self.start("signet-coordinator", "serve", "--listen", f"tcp://127.0.0.1:{free_ports()}", "--page", "",
                    "--encryption", "on")
-        self.wait_for_words(self.programs[-1], "agents may join")
+        self.wait_for_words(self.fleet.daemons[-1], "agents may join")
 
     def publish(self, topic: str, payload: str | bytes, *options: str) -> None:
         data = payload.encode() if isinstance(payload, str) else payload

@@ -10,7 +10,7 @@ import signal
 import sys
 from datetime import datetime, timedelta, timezone
 
-from broker_scene import ROOT, BrokerScene, Program, free_ports, main
+from broker_scene import ROOT, BrokerScene, Daemon, free_ports, main
 from waiting import wait_for
 
 BOARDS = "office", "school", "workshop"
@@ -32,10 +32,10 @@ class FirstModel(BrokerScene):
     def shell(self, script: str, folder: str = ".") -> str:
         return self.run_command("bash", "-euo", "pipefail", "-c", f"cd {folder}; {script}")
 
-    def terminal(self, script: str, folder: str = ".") -> Program:
+    def terminal(self, script: str, folder: str = ".") -> Daemon:
         """Starts commands that keep running, in a process group of their own."""
         program = self.start("setsid", "bash", "-c", f"cd {folder}; {script}")
-        self.addCleanup(os.killpg, program.process.pid, signal.SIGKILL)
+        self.addCleanup(os.killpg, program.pid, signal.SIGKILL)
         return program
 
     def train(self, data: str) -> None:
@@ -59,11 +59,11 @@ class FirstModel(BrokerScene):
         wait_for(lambda: len(current.findall(self.shell("signet models"))) == len(BOARDS),
                  f"the models of run {run}", limit_s=600, growth=2, story=self.story)
 
-    def predict_after(self, append: str) -> Program:
+    def predict_after(self, append: str) -> Daemon:
         service = self.terminal(commands("predict"), "office")
         self.wait_for_words(service, "waiting for new samples")
         self.shell(append, "office")
-        self.wait_for(lambda: service.output().count(",model\n") == 24)
+        self.wait_for(lambda: service.text().count(",model\n") == 24)
         return service
 
     def test_csv_logs_become_a_forecast_that_is_retrained(self) -> None:
@@ -74,7 +74,7 @@ class FirstModel(BrokerScene):
         self.assertNotIn("data that differ", self.shell("signet status"))
         self.assertEqual(len(self.shell(commands("last"), "office").splitlines()), 1 + 24)
         service = self.predict_after(commands("append"))
-        self.assertIn("2024-07-19T00:00:00,2024-07-20T00:00:00,", service.output())
+        self.assertIn("2024-07-19T00:00:00,2024-07-20T00:00:00,", service.text())
 
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 500/' job.toml")
         nightly = self.shell(commands("cron")).removeprefix("0 3 * * * ")
@@ -102,7 +102,7 @@ class FirstModel(BrokerScene):
         self.train("readings")
         line = message(times[-1] + timedelta(minutes=20), rng)
         service = self.predict_after(f"printf %s '{line}' >>readings/2025-03-01.jsonl")
-        self.assertIn("2025-03-14T23:00:00Z,2025-03-15T23:00:00Z,", service.output())
+        self.assertIn("2025-03-14T23:00:00Z,2025-03-15T23:00:00Z,", service.text())
 
 
 if __name__ == "__main__":

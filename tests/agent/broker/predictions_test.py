@@ -5,7 +5,7 @@ import random
 import re
 import signal
 
-from broker_scene import BrokerScene, Program, main
+from broker_scene import BrokerScene, Daemon, main
 
 AVAILABILITY = "signet/pi/room/availability"
 CLASSES = 'data.label = "state"\ndata.classes = ["high", "low"]\n'
@@ -29,7 +29,7 @@ class Predictions(BrokerScene):
         self.write_job(keys)
         self.run_command("signet", "simulate", "job.toml", "--boards", "boards", "--export", "m.safetensors")
 
-    def serve(self, model: str = "m.safetensors", options: str = "--follow boards/a.csv --name pi") -> Program:
+    def serve(self, model: str = "m.safetensors", options: str = "--follow boards/a.csv --name pi") -> Daemon:
         service = self.start("signet-agent", "predict", model, *options.split(), SIGNET_MQTT=self.url)
         self.wait_for_words(service, "reporting predictions")
         self.wait_for_words(service, "waiting for")
@@ -50,21 +50,21 @@ class Predictions(BrokerScene):
             (self.folder / f"{name}.safetensors").symlink_to("m.safetensors")
             service = self.serve(f"{name}.safetensors", f"--config agent.toml --name {board}")
             service.stop()
-            self.assertRegex(service.output(), rf"following \S*{log}")
+            self.assertRegex(service.text(), rf"following \S*{log}")
 
     def test_a_rebooted_board_replaces_its_dead_connection(self) -> None:
         self.train(CLASSES)
         first = self.serve()
         self.wait_for_availability("online")
-        first.process.send_signal(signal.SIGSTOP)  # As after a power cut, the broker notices nothing.
+        first.send_signal(signal.SIGSTOP)  # As after a power cut, the broker notices nothing.
         second = self.serve()
         self.wait_for_words(self.broker, "already connected, closing old connection")
         self.wait_for_availability("online")
-        first.kill()
+        first.crash()
         self.assertEqual(self.retained(AVAILABILITY), {AVAILABILITY: "online"})
         self.assertEqual(second.stop(), 0)
         self.wait_for_availability("offline")
-        self.wait_for(lambda: re.search(r"Client signet\w+ disconnected\.", self.broker.output()))  # not by a reset
+        self.wait_for(lambda: re.search(r"Client signet\w+ disconnected\.", self.broker.text()))  # not by a reset
 
     def test_the_sensors_are_unavailable_while_the_rows_are_useless(self) -> None:
         self.train(CLASSES)
@@ -74,7 +74,7 @@ class Predictions(BrokerScene):
             with open(self.folder / "boards/a.csv", "a") as log:
                 log.write(rows)
             self.wait_for_availability(availability)
-        self.assertIn("no predictions, because no input of the model has a value", service.output())
+        self.assertIn("no predictions, because no input of the model has a value", service.text())
 
     def test_a_curve_is_one_message_with_its_live_error(self) -> None:
         rows = [f"{1_740_000_000 + 60 * minute},{minute % 5}\n" for minute in range(420)]
@@ -127,22 +127,22 @@ class Predictions(BrokerScene):
             coordinator = self.start("signet-coordinator", "run", "job.toml", "--config", "c.toml", "--page", "",
                                      "--listen", "tcp://127.0.0.1:0", "--state", "run.signet")
             self.wait_for_sensors(entities | {entity})
-            coordinator.kill()
+            coordinator.crash()
             for file in self.folder.glob("run.signet*"):
                 file.unlink()
-        ids = re.findall(r" as (signet\w+) ", self.broker.output())
+        ids = re.findall(r" as (signet\w+) ", self.broker.text())
         self.assertEqual((len(ids), len(set(ids))), (2, 1))
 
     def run_job(self, boards: list[str]) -> None:
         agents = [self.start("signet-agent", "run", "--config", f"{board}/agent.toml",
                              STATE_DIRECTORY=str(self.folder / board / "state")) for board in boards]
         self.run_command("signet", "start", "job.toml", "--agents", str(len(boards)))
-        self.assertEqual([agent.process.wait(60) for agent in agents], [0] * len(boards), self.story())
+        self.assertEqual([agent.wait(60) for agent in agents], [0] * len(boards), self.story())
 
     def name_in_topics(self, board: str, options: str = "") -> str:
         service = self.serve(f"{board}/state/model.room.safetensors", f"--config {board}/agent.toml {options}")
         service.stop()
-        return re.findall(r"topic signet/(.*)/room/prediction", service.output())[0]
+        return re.findall(r"topic signet/(.*)/room/prediction", service.text())[0]
 
     def test_boards_with_one_host_name_publish_under_their_enrolled_names(self) -> None:
         self.write_job(CLASSES)
@@ -164,7 +164,7 @@ class Predictions(BrokerScene):
 
         (self.folder / "cellar/state/agent.name").unlink()
         host = self.name_in_topics("cellar")
-        self.assertIn(f"the MQTT topics use the host name {host},", self.programs[-1].output())
+        self.assertIn(f"the MQTT topics use the host name {host},", self.fleet.daemons[-1].text())
 
 
 if __name__ == "__main__":

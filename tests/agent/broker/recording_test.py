@@ -10,7 +10,7 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any
 
-from broker_scene import ROOT, BrokerScene, Program, main
+from broker_scene import ROOT, BrokerScene, Daemon, main
 
 
 def tasmota(watts: float) -> str:
@@ -30,9 +30,9 @@ class Recorder(BrokerScene):
     def setUp(self) -> None:
         super().setUp()
         hours = datetime.now(timezone.utc).hour - 12
-        self.environment["TZ"] = f"NOON{hours}"  # No day ends during a test.
+        self.fleet.environment["TZ"] = f"NOON{hours}"  # No day ends during a test.
 
-    def record(self, *topics: str) -> Program:
+    def record(self, *topics: str) -> Daemon:
         self.publish("room/state", "empty", "-r")
         recorder = self.start("signet-agent", "record", "room", *topics, "--mqtt", self.url)
         self.expect([("room/state", "empty", True)])
@@ -44,7 +44,7 @@ class Recorder(BrokerScene):
 
     def test_messages_of_all_kinds_are_recorded(self) -> None:
         recorder = self.record("#")
-        self.assertNotIn(b"password", Path(f"/proc/{recorder.process.pid}/cmdline").read_bytes())
+        self.assertNotIn(b"password", Path(f"/proc/{recorder.pid}/cmdline").read_bytes())
         for topic, payload in [("tele/plug/SENSOR", tasmota(45)), ("tele/plug/LWT", "Online"), ("camera", "\xff\0"),
                                ("zigbee2mqtt/Living room", zigbee(21.5)), ("zigbee2mqtt/bridge/devices", "1" * 20_000),
                                ("signet/pi/room/prediction", "{}"), ("homeassistant/sensor/a/b/config", "{}"),
@@ -56,7 +56,7 @@ class Recorder(BrokerScene):
         arrival = datetime.fromisoformat(recorded(self.folder / "room")[-1]["time"])
         self.assertLess(abs(arrival.timestamp() - time.time()), 600)
         self.assertIn(arrival.hour, (12, 13))
-        self.assertIn("camera: binary messages", recorder.output())
+        self.assertIn("camera: binary messages", recorder.text())
         self.assertEqual(recorder.stop(), 0)
 
     def test_predictions_are_recorded_if_a_topic_names_them(self) -> None:
@@ -69,11 +69,11 @@ class Recorder(BrokerScene):
         for topic in "tele/plug/SENSOR", "a=b", "c/d=e":
             self.publish(topic, "1")
         self.expect([("meter", 1, False), ("odd", 1, False), ("c/d=e", 1, False)])
-        self.assertIn("tele/plug/SENSOR: the first message has arrived", recorder.output())
+        self.assertIn("tele/plug/SENSOR: the first message has arrived", recorder.text())
 
     def test_recording_continues_after_the_brokers_restart(self) -> None:
         recorder = self.record("room/#")
-        self.broker.kill()
+        self.broker.crash()
         self.wait_for_words(recorder, "the connection to the MQTT broker was lost")
         self.start_broker()
         self.publish("room/state", "occupied", "-r")
@@ -85,11 +85,11 @@ class Recorder(BrokerScene):
         recorder = self.record("room/#")
         size = next((self.folder / "room").glob("*.jsonl")).stat().st_size
         limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-        resource.prlimit(recorder.process.pid, resource.RLIMIT_FSIZE, (size + 5000, limits[1]))
+        resource.prlimit(recorder.pid, resource.RLIMIT_FSIZE, (size + 5000, limits[1]))
         self.publish("room/state", "x" * 6000)
         self.wait_for_words(recorder, "messages are lost until the file can be written")
         self.assertEqual(next((self.folder / "room").glob("*.jsonl")).stat().st_size, size)
-        resource.prlimit(recorder.process.pid, resource.RLIMIT_FSIZE, limits)
+        resource.prlimit(recorder.pid, resource.RLIMIT_FSIZE, limits)
         self.publish("room/co2", "900")
         self.expect([("room/state", "empty", True), ("room/state", "x" * 6000, True), ("room/co2", 900, False)])
         self.wait_for_words(recorder, "recording again, after losing 1 message")
@@ -130,7 +130,7 @@ class Guide(BrokerScene):
         if unit:
             self.start_unit(unit.strip())
 
-    def start_unit(self, name: str) -> Program:
+    def start_unit(self, name: str) -> Daemon:
         template, at, instance = name.partition("@")
         unit = self.local((ROOT / f"agent/deploy/{template}{at}.service").read_text()).replace("%i", instance)
         lines = [word for line in re.findall("^Environment=(.*)", unit, re.M) for word in line.split()]
@@ -181,7 +181,7 @@ class Guide(BrokerScene):
         self.run_commands(self.commands("recording.md", "train"))
         self.wait_for_words(self.start_unit("signet-agent"), "the model of run 1 is in use")
         self.run_commands(self.commands("predictions.md", "predict"))
-        self.wait_for_words(self.programs[-1], "waiting for new samples")
+        self.wait_for_words(self.fleet.daemons[-1], "waiting for new samples")
 
         def predicts(state: str) -> bool:
             self.send_readings(rng, state == "occupied")
