@@ -17,9 +17,9 @@ MODEL = "model.power.safetensors"
 ROWS_SEEN = 72
 
 
-def copy_fleet(programs: Programs, golden: Path) -> Scene:
+def copy_fleet(programs: Programs, golden: Path, data: Path | None = None) -> Scene:
     """Git keeps neither the times nor the permissions of files. The copies are new, and keys are private again."""
-    scene = Scene(programs, golden / "data")
+    scene = Scene(programs, data or golden / "data")
     for source in ("serve", "boards"):
         shutil.copytree(golden / source, scene.folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
     for key in scene.folder.rglob("*.key"):

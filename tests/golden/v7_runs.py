@@ -13,7 +13,7 @@ KILLED_IN_ROUND = 37
 
 
 def start_run(scene: Scene, until: int = -1) -> None:
-    """Starts or continues the run of v7/measured. Its trainers stand still in round `until`."""
+    """Starts or continues the run of v7/measured or v8/orthogonal. Its trainers stand still in round `until`."""
     header = json.dumps({"weight": {"dtype": "F32", "shape": SHAPE, "data_offsets": [0, 4 * PARAMETERS]}})
     (scene.folder / "start.safetensors").write_bytes(
         struct.pack("<Q", len(header)) + header.encode() + bytes(4 * PARAMETERS))

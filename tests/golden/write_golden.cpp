@@ -5,21 +5,15 @@
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v7.hpp"
+#include "tests/golden/v8.hpp"
 
 namespace signet::test {
 
 namespace {
 
 Status write_all(const std::string& folder) {
-  Status written;
-  const auto write = [&](const std::string& name, const std::vector<Bytes>& frames) {
-    if (written) written = write_file_atomically(folder + "/" + name + ".frames", packed(frames));
-  };
-  for (const auto& [name, message] : v7::messages()) write(name, encode(message));
-  for (const auto& [name, message] : v7::model_messages())
-    write(name, {encode_model_message(message)});
-  return written;
+  return write_file_atomically(folder + "/model-report.frames",
+                               packed({encode_model_message(v8::report())}));
 }
 
 }  // namespace

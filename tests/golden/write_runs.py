@@ -6,18 +6,20 @@ import re
 import shutil
 import subprocess
 import sys
+import time
 from pathlib import Path
 
-from model_data import write_data
 from scene import BOARDS, Programs, Scene, wait_for
 from v3_runs import saved_runs
 from v4_fleet import serve_with_keys, stop
-from v4_models import FILES
 from v5_models import Kind
 from v5_runs import retrain, serve_boards
-from v7_models import KINDS, use_model
 from v7_runs import KILLED_IN_ROUND, finish_killed_run, start_run
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lifecycle"))
+from pump_logs import FAULTS, log_text  # noqa: E402
+
+DATA = Path(__file__).resolve().parent / "v7/data"
 PLACE = Path("/tmp/signet-golden")  # State files contain the paths of their models.
 
 
@@ -39,19 +41,19 @@ def small_job(scene: Scene, name: str, kind: Kind, agents: int = 1) -> str:
     return re.sub(r"stop.rounds = \d+", "stop.rounds = 200", job)
 
 
-def write_model(programs: Programs, folder: Path, name: str) -> None:
-    kind, model = KINDS[name], folder / "models" / name
-    model.mkdir(parents=True, exist_ok=True)
-    with new_scene(programs, folder / "data") as scene:
-        (model / "job.toml").write_text(small_job(scene, name, kind))
-        shutil.copy(model / "job.toml", scene.folder)
-        scene.start_coordinator()
-        scene.start_agent("attic", "--data", kind.data)
-        scene.finish()
-        (model / "saved-job.toml").write_text(scene.signet("runs", "run", "--job"))
-        for source, file in zip(("run.safetensors", "attic.safetensors"), FILES):
-            shutil.copy(scene.folder / source, model / file)
-        write_json(model / "answers.json", {file: use_model(scene, model / file) for file in FILES})
+def write_pump(programs: Programs, folder: Path) -> None:
+    with new_scene(programs) as scene:
+        serve_with_keys(scene)
+        (scene.folder / "boards").mkdir()
+        for board, fault in zip(BOARDS, FAULTS):
+            (scene.folder / f"{board}.csv").write_text(log_text(fault, 90, {45: fault}))
+            enrol(scene, board)
+            shutil.copy(scene.folder / f"{board}.csv", scene.folder / "boards")
+        (scene.folder / "job.toml").write_text(scene.signet("init", "boards", "--name", "j", "--label", "state"))
+        agents = serve_boards(scene, *BOARDS)
+        assert retrain(scene, "job.toml") == 0
+        stop(*agents)
+        shutil.copytree(scene.folder / "attic", folder, ignore=shutil.ignore_patterns("agent.*", "*.training.*"))
 
 
 def write_killed_run(programs: Programs, folder: Path) -> None:
@@ -63,6 +65,7 @@ def write_killed_run(programs: Programs, folder: Path) -> None:
             shutil.copy(file, folder)
     with new_scene(programs, folder) as scene:
         killed = scene.saved_run()
+        (folder / "saved-job.toml").write_text(scene.signet("runs", "run", "--job"))
     with new_scene(programs, folder) as scene:
         write_json(folder / "answers.json", {"killed": killed, "parameters": finish_killed_run(scene)})
 
@@ -77,17 +80,29 @@ def enrol(scene: Scene, board: str) -> None:
 
 def make_history(scene: Scene) -> None:
     """The runs that README.md lists."""
-    job = small_job(scene, "level", Kind("garage.csv", "--target a --ignore state"), len(BOARDS))
-    (scene.folder / "level.toml").write_text("round.wait_s = 5\n" + job)
-    *others, garage = serve_boards(scene, *BOARDS)
+    for name, options in ("level", "--target a --ignore state"), ("states", "--label state"):
+        job = small_job(scene, name, Kind("garage.csv", options), len(BOARDS))
+        (scene.folder / f"{name}.toml").write_text("round.wait_s = 5\n" + job)
+    agents = serve_boards(scene, *BOARDS)
     assert retrain(scene, "level.toml") == 0
-    stop(garage)
-    assert retrain(scene, "level.toml") == 12
-    stop(*others)
+    log = scene.folder / "garage.csv"
+    log.write_text(re.sub(r"(?m)(\d)(,\w+)$", r"\1e4\2", log.read_text()))
+    assert retrain(scene, "level.toml") == 0
+    shutil.copy(DATA / log.name, log)
+    assert retrain(scene, "states.toml") == 0
+    stop(*agents)
+
+    config, hour = scene.folder / "cellar/agent.toml", (time.localtime().tm_hour + 12) % 24
+    usual = config.read_text()
+    config.write_text(f'{usual}hours = "{hour:02}:00-{hour:02}:30"\n')
+    agents = serve_boards(scene, *BOARDS)
+    assert retrain(scene, "states.toml") == 12
+    stop(*agents)
+    config.write_text(usual)
 
 
 def write_fleet(programs: Programs, folder: Path) -> None:
-    with new_scene(programs, folder / "data") as scene:
+    with new_scene(programs, DATA) as scene:
         coordinator = serve_with_keys(scene)
         for board in BOARDS:
             enrol(scene, board)
@@ -98,7 +113,7 @@ def write_fleet(programs: Programs, folder: Path) -> None:
             shutil.copy(scene.folder / name, folder / "serve")
         for board in BOARDS:
             shutil.copytree(scene.folder / board, folder / "boards" / board)
-    with new_scene(programs, folder / "data", folder / "serve", folder / "boards") as scene:
+    with new_scene(programs, DATA, folder / "serve", folder / "boards") as scene:
         runs = saved_runs(scene)
         serve_with_keys(scene)
         write_json(folder / "serve/answers.json", {"runs": runs, "jobs": scene.ask("status")[0]["jobs"],
@@ -108,10 +123,8 @@ def write_fleet(programs: Programs, folder: Path) -> None:
 def main() -> None:
     folder, *paths = (Path(argument).resolve() for argument in sys.argv[1:])
     programs = Programs(*map(str, paths))
-    write_data(folder / "data")
-    for name in KINDS:
-        write_model(programs, folder, name)
-    write_killed_run(programs, folder / "measured")
+    write_pump(programs, folder / "pump")
+    write_killed_run(programs, folder / "orthogonal")
     write_fleet(programs, folder)
 
 
