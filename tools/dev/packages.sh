@@ -74,6 +74,7 @@ paper python3-pandas           cuts and spoils the logs that they replay
 paper python3-matplotlib       their plots
 texts fortunes                 the texts on which the study of own models trains
 digits python3-sklearn         ships a data set: 1,797 digits of 8x8 pixels
+shuttle python3-rdata          reads the Shuttle data from an R package
 faults python3                 starts the processes that the fault commands break
 faults util-linux              setpriv: they die with the command
 netfaults iproute2             network namespaces

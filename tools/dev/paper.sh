@@ -27,6 +27,11 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet signet-agent signet-coordinator)
       need_packages build paper digits
       ;;
+    shuttle)
+      preset=dev # which the demo has built
+      targets=(signet signet-agent signet-coordinator)
+      need_packages build dev paper digits shuttle
+      ;;
     replay)
       targets=(signet signet-agent signet-coordinator)
       need_packages build paper
@@ -39,7 +44,7 @@ run_paper() { # STUDY [ARGUMENT...]
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence, distribution, traffic, models, switch, sets, nights, replay, curves"
+        "smoothness, estimates, liars, absence, distribution, traffic, models, switch, sets, shuttle, nights, replay, curves"
       ;;
   esac
   build_preset "$preset" "${targets[@]}"

@@ -19,6 +19,7 @@ import nights
 import output
 import replay
 import sets
+import shuttle
 import smoothness
 import switch
 import traffic
@@ -34,6 +35,7 @@ STUDIES = {
     "models": (models, "PyTorch models with the automatic rate, against tuned AdamW on the pooled data."),
     "switch": (switch, "Whether a run keeps its fit after it switches to a carry, on small and easy data."),
     "sets": (sets, "The jobs of `signet init` on real data, with a process for each board."),
+    "shuttle": (shuttle, "Rare states that only one board has seen, against a forest on the pooled rows."),
     "nights": (nights, "Nightly retraining on real logs, against a new model."),
     "replay": (replay, "The models that boards use, night by night, on real histories with clean and spoiled logs."),
     "curves": (curves, "Forecasts of 24 steps and their intervals on real data."),
