@@ -162,8 +162,7 @@ class Absence(FleetCase):
         os.utime(self.fleet.log("stopped"), (time.time() - 5.5 * 86400,) * 2)
         header, *lines = rows(1500, 3).splitlines()
         self.add("wrong", text="\n".join([header, *(line.replace(",", "e4,", 1) for line in lines)]) + "\n")
-        self.assertIn("; odd data: 'wrong' (new models are held back); no new data for 5 days: 'stopped'\n",
-                      self.train())
+        self.assertIn("; odd data: 'wrong'; no new data for 5 days: 'stopped'\n", self.train())
 
     def test_the_result_names_a_board_that_missed_many_rounds(self):
         self.open("a", "b")

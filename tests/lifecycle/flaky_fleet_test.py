@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 """Thirty boards are each off one night in ten, and one dies. Their models stay new, and the owner is told.
 
-    tests/lifecycle/flaky_fleet_test.py build/dev [--nights 40] [--seed 2]"""
+    tests/lifecycle/flaky_fleet_test.py build/dev [--nights 40] [--seed 2]
+
+With --stalls, all boards are on instead, and each link stalls for 3 to 15 s about every five minutes."""
 
 import argparse
 import os
@@ -9,10 +11,13 @@ import random
 import re
 import sys
 import tempfile
+import threading
+import time
 
 from lifecycle_test import become_ordinary_user, copy_programs
-from nights_world import HEADER, rows
-from processes import require
+from nights_referee import FOUND
+from nights_world import HEADER, recalls_of, rows
+from processes import Proxy, require
 from retrained_fleet import RetrainedFleet, write
 
 BOARDS = [f"pump{number:02}" for number in range(30)]
@@ -20,15 +25,45 @@ DYING, DEATH_NIGHT, BEHIND_MAX = BOARDS[7], 2, 8
 QUICK = "round.wait_s = 6\nround.silence_s = 6\nround.deadline_min_s = 30\nstop.rounds = 150\n"
 
 
-def begin(fleet):
+def begin(fleet, keys=QUICK):
     os.mkdir(fleet.path("boards"))
     for number, board in enumerate(BOARDS):
         log = HEADER + rows(400, board, "normal", "clog" if board == DYING else ("bearing", "dry")[number % 2])
         for path in fleet.log(board), fleet.path("boards", board + ".csv"):
             write(path, log)
     job = fleet.signet("init", "boards", "--name", "j", "--label", "y").stdout
-    write(fleet.path("job.toml"), QUICK + re.sub(r"stop.rounds.*\n", "", job))
+    write(fleet.path("job.toml"), keys + re.sub(r"stop.rounds.*\n", "", job))
     fleet.serve()
+
+
+def check_faults(fleet, board, has_clog):
+    """Only one board has seen a clog, so only the models of runs with that board can find it."""
+    recalls = recalls_of(fleet, fleet.model(board))
+    require(all(recalls[fault] >= FOUND for fault in ["bearing", "dry"] + ["clog"] * has_clog),
+            f"the model of {board} misses a fault: {recalls}")
+
+
+def keep_stalling(link, dice, stalls):
+    while True:
+        time.sleep(dice.expovariate(1 / 300))
+        link.is_up.clear()
+        stalls.append(link)
+        time.sleep(dice.uniform(3, 15))
+        link.is_up.set()
+
+
+def play_stalls(fleet, nights, dice):
+    begin(fleet, "stop.rounds = 200\n")
+    fleet.limit_s, stalls = 600, []
+    for board in BOARDS:
+        fleet.links.append(Proxy(fleet.port, delay_s=0.05))
+        fleet.switch_on(board, options=("--coordinator", fleet.links[-1].address))
+    for link in fleet.links:
+        threading.Thread(target=keep_stalling, args=(link, random.Random(dice.random()), stalls), daemon=True).start()
+    for _ in range(nights):
+        done = fleet.signet("start", "job.toml", "--wait")
+        require(done.returncode == 0 and "missed" not in done.stdout, done.stdout + done.stderr)
+    print(f"{nights} models despite {len(stalls)} stalls")
 
 
 def play(fleet, nights, dice):
@@ -52,6 +87,8 @@ def play(fleet, nights, dice):
             # A board may keep a model that is better than the offered one.
             behind = night + 1 - int(model["offered" if model["state"] == "declined" else "id"])
             require(behind <= BEHIND_MAX, f"in night {night}, the model of {board} is {behind} nights behind")
+            if done.returncode == 0:
+                check_faults(fleet, board, int(model["id"]) <= int(last_with_dying))
         if done.returncode == 0:
             lacking = [name for one in fleet.health()["problems"] if one["problem"] == "not_in_model"
                        for name in one["boards"]]
@@ -67,6 +104,7 @@ def main():
     parser.add_argument("programs")
     parser.add_argument("--nights", type=int, default=BEHIND_MAX + 2)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--stalls", action="store_true")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="signet-flaky-") as folder:
         copy_programs(options.programs, folder)
@@ -74,7 +112,7 @@ def main():
         fleet = RetrainedFleet(folder, os.path.join(folder, "fleet"), "keep_runs = 2", command=("serve",),
                                moves_date=True)
         try:
-            play(fleet, options.nights, random.Random(options.seed))
+            (play_stalls if options.stalls else play)(fleet, options.nights, random.Random(options.seed))
         finally:
             fleet.close()
 

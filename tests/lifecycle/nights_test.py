@@ -33,7 +33,9 @@ from retrained_fleet import RetrainedFleet, write
 
 USUAL_SEEDS = range(8)
 TROUBLES = (*POWER, *PACE, *LOG)
-EVENTS = ("new card", "rename", "restart", "kill", "resume", "changed job", "changed data", "second job", "all pause")
+EVENTS = ("new card", "rename", "restart", "kill", "resume", "changed job", "changed data", "second job", "all pause",
+          "late data", "stall")
+STALL_S = 10  # longer than round.silence_s
 TIMES = 'round.silence_s = 8\nround.heartbeat_s = 1\nround.deadline_min_s = 30\nstate.durability = "snapshot"\n'
 SECOND_JOB = """name = "k"
 stop.rounds = 20
@@ -66,7 +68,7 @@ class History:
         self.begin()
         for _ in range(10 if self.days_apart == 1 else 6):
             events = [what for what, rate in self.rates.items() if self.dice.random() < rate]
-            self.morning()
+            self.morning(has_late_data="late data" in events)
             has_acted = self.dice.random() < self.diligence and self.follow_remedy()
             if "resume" in events and not has_acted:
                 self.train_further()
@@ -95,13 +97,16 @@ class History:
 
     # --- the day ---
 
-    def morning(self, mends_all=False):
+    def morning(self, mends_all=False, has_late_data=False):
         self.night += 1
         date = self.night * self.days_apart + self.dice.random() / 12
         self.fleet.calendar.pass_days(date - self.fleet.calendar.days)
         for board in self.pumps.boards:
             board.troubles = {trouble: end for trouble, end in board.troubles.items()
                               if trouble == "dead" or (end > self.night and not mends_all)}
+        if has_late_data:
+            self.note("late data")
+            self.pumps.boot_before_disks()
         self.pumps.apply_troubles(self.night)
         self.pumps.settle()
 
@@ -145,9 +150,12 @@ class History:
 
     # --- the night ---
 
+    def all_vote(self):
+        return all(board.votes() for board in self.pumps.boards)
+
     def write_jobs(self):
         """The wait for boards is short only if it has to run out."""
-        wait_s = 60 if all(board.is_ready() for board in self.pumps.boards) else 6
+        wait_s = 60 if self.all_vote() else 6
         times = f"{TIMES}round.wait_s = {wait_s}\n"
         job = self.job.replace('"u", "v"', '"v", "u"') if self.data_version else self.job
         write(self.fleet.path("job.toml"), f"{times}stop.rounds = {self.rounds}\n{job}")
@@ -160,15 +168,19 @@ class History:
         self.counts["overlapping nights"] += sum(len(board.troubles) for board in self.pumps.boards) > 1
         if "second job" in events:
             self.train_second_job()
-        stalls = not any(board.votes() for board in self.pumps.boards)
+        all_pause = not any(board.votes() for board in self.pumps.boards)
+        is_interrupted = all_pause or "kill" in events
+        stalls = "stall" in events and self.referee.needs_all and self.all_vote()
         beginnings = self.count_beginnings()
         command = self.fleet.begin("start", "job.toml", "--wait", "--seed", str(self.night))
         try:
-            if stalls or "kill" in events:
+            if is_interrupted or stalls:
                 wait_for("the run", lambda: command.poll() is not None or self.count_beginnings() != beginnings,
                          growth=1)
-                if command.poll() is None:
-                    self.end_one_pause() if stalls else self.kill_in_run()
+                if stalls:
+                    self.stall()
+                if is_interrupted and command.poll() is None:
+                    self.end_one_pause() if all_pause else self.kill_in_run()
             result = "".join(command.communicate(timeout=2 * LONG_S))
         finally:
             command.kill()
@@ -177,7 +189,7 @@ class History:
         require(number := re.search(r"run (\d+) (is done|has failed)", result), "the run has no result")
         run.number = number[1]
         health = self.judge(run, command.returncode, "its model is withheld" in result)
-        self.referee.check_causes(run, health, result, not (command.returncode == FAILED or stalls or "kill" in events))
+        self.referee.check_causes(run, health, result, not (command.returncode == FAILED or is_interrupted))
         return command.returncode
 
     def count_beginnings(self):
@@ -197,6 +209,15 @@ class History:
         board.troubles = {trouble: end for trouble, end in board.troubles.items() if trouble not in PACE}
         self.pumps.switch_off(board)
         self.pumps.boot(board)
+
+    def stall(self):
+        """The referee is not told, because the run must wait for the board."""
+        board = self.dice.choice(self.pumps.boards)
+        self.note("stall", board.name)
+        agent = self.fleet.agents[board.folder].starts[-1]
+        agent.freeze()
+        time.sleep(STALL_S)
+        agent.thaw()
 
     def kill_in_run(self):
         time.sleep(self.dice.uniform(0, 0.3))

@@ -9,7 +9,7 @@ import time
 from pathlib import Path
 
 from processes import require, wait_for
-from retrained_fleet import write
+from retrained_fleet import content, labels, write
 
 # Each board is alone in having seen one fault of its pump.
 CENTRES = {"bearing": (6, 0, 0), "dry": (0, 6, 0), "clog": (0, 0, 6), "leak": (-6, 0, 0), "belt": (0, -6, 0)}
@@ -24,6 +24,27 @@ def rows(count, seed, *states, named=False):
     return "".join(",".join(f"{dice.gauss(10 + centre, 1):.2f}" for centre in CENTRES.get(state, (0, 0, 0)))
                    + f",{state if named or state == 'normal' else 'fault'}\n"
                    for state in dice.choices(states, k=count))
+
+
+def set_sensors(root, celsius, has_low_voltage=False):
+    """As on a Raspberry Pi. Returns the folder for --board-root."""
+    for name, value in {"thermal/thermal_zone0/type": "cpu-thermal", "thermal/thermal_zone0/temp": 1000 * celsius,
+                        "hwmon/hwmon0/name": "rpi_volt", "hwmon/hwmon0/in0_lcrit_alarm": int(has_low_voltage)}.items():
+        path = Path(root, "sys/class", name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        write(str(path), f"{value}\n")
+    return root
+
+
+def recalls_of(fleet, model, named=False):
+    """For each fault, the share of its later rows that the model finds."""
+    write(fleet.path("later.csv"), HEADER + "".join(rows(LATER_ROWS, fault, fault) for fault in CENTRES))
+    done = fleet.signet("predict", model, "later.csv")
+    require(done.returncode == 0, done.stderr)
+    header, *lines = (line.split(",") for line in done.stdout.splitlines())
+    answers = [line[header.index("class")] for line in lines]
+    return {fault: answers[LATER_ROWS * at:][:LATER_ROWS].count(fault if named else "fault") / LATER_ROWS
+            for at, fault in enumerate(CENTRES)}
 
 
 @dataclasses.dataclass(eq=False)
@@ -60,7 +81,6 @@ class Pumps:
     def __init__(self, fleet, seed, count, named):
         self.fleet, self.seed, self.named = fleet, seed, named
         self.boards = [Board(name, name, fault) for name, fault in zip("abcde"[:count], CENTRES)]
-        write(fleet.path("later.csv"), HEADER + "".join(rows(LATER_ROWS, fault, fault) for fault in CENTRES))
         os.mkdir(fleet.path("pumps"))
 
     def log(self, board):
@@ -77,17 +97,6 @@ class Pumps:
             seed = f"{self.seed} {board.fault} {night}"
             write(self.log(board), HEADER + rows(count, seed, *states, named=self.named))
 
-    def set_sensors(self, board):
-        """As on a Raspberry Pi. Returns the folder for --board-root."""
-        root = Path(self.fleet.path(board.folder, "root"))
-        celsius = 85 if board.has("hot") else 77 if board.has("warm") else 50
-        for name, value in {"thermal/thermal_zone0/type": "cpu-thermal", "thermal/thermal_zone0/temp": 1000 * celsius,
-                            "hwmon/hwmon0/name": "rpi_volt",
-                            "hwmon/hwmon0/in0_lcrit_alarm": int(board.has("slowed"))}.items():
-            (root / "sys/class" / name).parent.mkdir(parents=True, exist_ok=True)
-            (root / "sys/class" / name).write_text(f"{value}\n")
-        return str(root)
-
     def boot(self, board):
         """A larger batch stands for the slower processor of a slowed board."""
         board.booted_with = board.settings()
@@ -102,7 +111,25 @@ class Pumps:
         lines += [f'guest.hours = "{hour:02}:00-{hour:02}:30"'] * board.has("paused")
         lines += ["training.batch = 1024"] * board.has("slowed", "warm")
         file.write_text("\n".join(lines) + "\n")
-        self.fleet.switch_on(board.folder, options=("--board-root", self.set_sensors(board)), waits=False)
+        celsius = 85 if board.has("hot") else 77 if board.has("warm") else 50
+        root = set_sensors(self.fleet.path(board.folder, "root"), celsius, board.has("slowed"))
+        self.fleet.switch_on(board.folder, options=("--board-root", root), waits=False)
+
+    def boot_before_disks(self):
+        """After a power cut, all agents start without their logs. None may replace a model that it took with data."""
+        models = {}
+        for board in self.boards:
+            self.switch_off(board)
+            self.await_connection_closed(board)
+            Path(self.log(board)).unlink(missing_ok=True)
+            path = self.fleet.model(board.folder)
+            if os.path.exists(path) and int(labels(path).get("board_samples", 0)) > 0:
+                models[path] = content(path)
+            if not board.has(*POWER):
+                self.boot(board)
+        self.settle()
+        for path, model in models.items():
+            require(content(path) == model, f"{path} was replaced without a comparison")
 
     def switch_off(self, board):
         """A board that leaves an open run may count as connected for longer than the run waits."""
@@ -138,10 +165,4 @@ class Pumps:
         wait_for(f"the boards {self.boards} to connect and answer", is_settled, 0.2)
 
     def recalls(self, model):
-        """For each fault, the share of its later rows that the model finds."""
-        done = self.fleet.signet("predict", model, "later.csv")
-        require(done.returncode == 0, done.stderr)
-        header, *lines = (line.split(",") for line in done.stdout.splitlines())
-        answers = [line[header.index("class")] for line in lines]
-        return {fault: answers[LATER_ROWS * at:][:LATER_ROWS].count(fault if self.named else "fault") / LATER_ROWS
-                for at, fault in enumerate(CENTRES)}
+        return recalls_of(self.fleet, model, self.named)

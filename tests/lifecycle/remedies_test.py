@@ -142,10 +142,10 @@ class Remedies(FleetCase):
 
     def test_a_slow_board_gets_a_longer_deadline(self):
         self.open("a", "b", "c")
-        brief = {"stop.rounds": "20", "evaluate.holdout": "", "round.wait_s": "20"}
+        brief = {"stop.rounds": "60", "evaluate.holdout": ""}
         self.train(ALL, brief)
         self.write_job(ALL, brief, {"round.deadline_min_s": "0.2"})
-        self.fleet.restart("b", delay_s=0.3)
+        self.fleet.restart("b", delay_s=0.5)
         self.night(USELESS)
         self.set_keys(self.remedy("too_slow"))
         self.ends_well()

@@ -28,6 +28,8 @@ DEEP = '[{ type = "dense", units = 16 }, { type = "dense", units = 16 }, { type 
 ENDLESS = {"stop.rounds": "100000000"}
 # For runs whose wait for a board has to end. The other boards still have time to reconnect, and miss no round.
 SHORT_WAIT = {"round.wait_s": "6", "round.silence_s": "6", "round.deadline_min_s": "30"}
+REGRESSION = {"data.label": "", "data.features": '["u"]', "data.targets": '["level"]',
+              "model.loss": '"mean_absolute_error"'}
 TOO_SLOW = {"rate.controller": '"fixed"', "rate.value": "1e-9"}
 
 
@@ -368,15 +370,34 @@ class Retraining(FleetCase):
         self.assertIn(f"{figure} balanced", self.fleet.signet("models").stdout)
         self.assertRegex(self.fleet.signet("status").stdout, r"test result .* % balanced.*\n.*test accuracy")
 
-    def test_a_board_with_odd_data_keeps_its_model_until_a_deployment(self):
+    def spoil_unit(self, board):
+        header, *lines = rows(1500, 3).splitlines()
+        write(self.fleet.log(board), "\n".join([header, *(line.replace(",", "e4,", 1) for line in lines)]) + "\n")
+
+    def test_an_outvoted_board_keeps_its_model_across_a_restart_until_a_deployment(self):
+        self.open("a", "b", "c")
+        self.train(REGRESSION)
+        self.spoil_unit("b")
+        self.fleet.restart("a", delay_s=0.02)
+        self.write_job(REGRESSION, {"round.agents": "3", "state.durability": ""})
+        self.fleet.await_boards()
+        with self.fleet.begin("start", "job.toml", "--wait") as waiting:
+            wait_for("rounds", lambda: (now := self.fleet.ask("status"))["id"] == "2" and now["round"] > 0)
+            self.fleet.coordinator.kill()
+            said = waiting.stdout.read()
+        self.assertIn("odd data: 'b' (new models are held back)", said)
+        self.assertEqual(self.states()["b"], ("held_back", "1"))
+        self.assertRegex(self.fleet.signet("models").stdout, r"j +b +1 .*run 2 is held back")
+        self.fleet.ask("deploy", "2", "b")
+        self.assertIn(self.states()["b"], [("current", "2"), ("declined", "1")])
+        self.assertNotIn("held back", self.fleet.health()["text"])
+
+    def test_odd_data_only_warn_in_a_classifier(self):
         self.open("a", "b", "c")
         self.train()
-        header, *lines = rows(1500, 3).splitlines()
-        write(self.fleet.log("b"), "\n".join([header, *(line.replace(",", "e4,", 1) for line in lines)]) + "\n")
-        self.assertIn("odd data: 'b' (new models are held back)", self.train())
-        self.assertEqual(self.states(), {"a": ("current", "2"), "b": ("current", "1"), "c": ("current", "2")})
-        self.fleet.ask("deploy", "2", "b")
-        self.assertEqual(self.fleet.decisions()["b"]["offered"], "2")
+        self.spoil_unit("b")
+        self.assertIn("odd data: 'b'\n", self.train())
+        self.assertIn(self.states()["b"], [("current", "2"), ("declined", "1")])
 
     def test_a_short_log_does_not_keep_a_model_of_another_unit(self):
         def train(count, unit, spread=1.0, offset=2.0):
@@ -412,8 +433,8 @@ class Retraining(FleetCase):
         job = self.fleet.signet("init", self.fleet.log("a"), "--name", "j", "--forecast", "kw", "--ahead", "1h").stdout
         self.assertNotIn("odd data", train(job))
         write(self.fleet.log("a"), loads(1000))
-        self.assertIn("odd data: 'a' (new models are held back)", train(job))
-        self.assertEqual(self.states()["a"], ("current", "1"))
+        self.assertIn("odd data: 'a'\n", train(job))
+        self.assertNotEqual(self.states()["a"][0], "held_back")  # The last house that heats is as far.
         self.assertRegex(self.fleet.signet("agents").stdout, r"\na .*its values vary far more")
         self.assertNotIn("odd data", train(job.replace("[data]\n", '[data]\nnormalise = "board"\n')))
         self.assertEqual(self.fleet.decisions()["a"]["offered"], "3")

@@ -138,7 +138,8 @@ class Year:
             self.history["late"] = [self.rows("late", self.week - back, True) for back in (2, 1)]
         # Only this board has seen frost.
         struck = "medium" if event in CONNECTED else self.dice.choice(sorted(self.history))
-        job = re.sub(r"wait_s = \d+", "wait_s = 30", self.job) if event == "slow" else self.job  # to connect
+        # A slow board needs time to connect, and a stalled or killed one to return.
+        job = re.sub(r"wait_s = \d+", "wait_s = 30", self.job) if event in ("slow", "stall", "kills") else self.job
         write(self.fleet.path("job.toml"), changed(job) if event == "changed job" else job)
         if event == "new card" and struck in self.fleet.agents:
             self.fleet.switch_off(struck)
@@ -253,7 +254,8 @@ class Year:
         # Private noise has no seed, and the short form must give the same result each time.
         compares = compares and (self.kind != "private" or self.weeks >= 30)
         new = self.scorer.new_models(self.history, 0) if compares else {}
-        has_missed_rounds = event in ("stall", "kills") and self.compares and any(
+        # Only the rounds of older jobs do not wait for each board.
+        has_missed_rounds = self.is_older and event in ("stall", "kills") and self.compares and any(
             re.search(r"missed \d+ of", remark) for remark in self.fleet.ask("status")["slow_boards"])
         for board, decision in decisions.items():
             model = self.fleet.model(board)

@@ -39,6 +39,8 @@ run_nights() {
   /usr/bin/python3 -B "$tests/year_test.py" "$root/build/dev" --seeds 0-8 --weeks 52 || code=1
   /usr/bin/python3 -B "$tests/year_test.py" "$root/build/dev" --seeds 9-17 || code=1
   /usr/bin/python3 -B "$tests/flaky_fleet_test.py" "$root/build/dev" --nights 40 || code=1
+  /usr/bin/python3 -B "$tests/flaky_fleet_test.py" "$root/build/dev" --nights 5 --stalls || code=1
+  /usr/bin/python3 -B "$tests/rare_faults_test.py" "$root/build/dev" Further || code=1
   /usr/bin/python3 -B "$tests/limits_test.py" "$root/build/dev" Largest || code=1
   return "$code"
 }

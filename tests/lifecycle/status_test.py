@@ -1,0 +1,115 @@
+#!/usr/bin/python3
+"""What the owner reads: stopped timers, rollbacks, retired jobs, and the width of a terminal.
+
+    tests/lifecycle/status_test.py build/dev"""
+
+import contextlib
+import os
+import subprocess
+import sys
+import termios
+
+from processes import clean_environment, wait_for
+from retrained_fleet import content
+from retraining_test import ENDLESS, FAILED, REGRESSION, SHORT_WAIT, USELESS, FleetCase, main
+
+WEEKLY = ("--overdue-after", "8d")
+
+
+class Timers(FleetCase):
+    command = ("serve",)
+
+    def is_overdue_after(self, days):
+        self.fleet.calendar.pass_days(days)
+        return "overdue" in [one["problem"] for one in self.fleet.health()["problems"]]
+
+    def restart_coordinator(self):
+        self.fleet.coordinator.stop()
+        self.fleet.serve()
+
+    def test_the_age_is_saved_until_it_is_removed(self):
+        self.open("a", moves_date=True)
+        self.train()
+        self.assertFalse(self.is_overdue_after(40))
+        self.train(options=WEEKLY)
+        self.assertFalse(self.is_overdue_after(7.9))
+        self.train()
+        self.restart_coordinator()
+        self.assertFalse(self.is_overdue_after(7.9))
+        self.assertTrue(self.is_overdue_after(0.2))
+        self.assertRegex(self.fleet.signet("status").stdout, r"(?s)j needs attention.*signet-retrain@j\.timer")
+        self.train(options=("--overdue-after", "0"))
+        self.assertFalse(self.is_overdue_after(40))
+
+    def test_a_rollback_and_an_open_run_are_never_overdue(self):
+        self.open("a", moves_date=True)
+        for _ in range(2):
+            self.train(options=WEEKLY)
+        self.fleet.ask("deploy", "1", "--force")
+        self.restart_coordinator()
+        self.assertFalse(self.is_overdue_after(40))
+        self.assertIn("(run 2), but rolled back to run 1", self.fleet.health()["text"])
+        self.write_job(ENDLESS)
+        self.fleet.ask("start", "job.toml")
+        self.assertFalse(self.is_overdue_after(9))
+        self.refuses("is in progress", "retire", "j")
+        self.fleet.ask("stop")
+        wait_for("the job to be overdue", lambda: self.is_overdue_after(0), 0.1)
+
+    def test_a_retired_job_is_silent_and_returns_with_its_guards(self):
+        needs_all = {"round.agents": "2", "round.retrain_share": '"all"', **SHORT_WAIT}
+        self.open("a", "b", moves_date=True)
+        self.train(needs_all, options=WEEKLY)
+        self.train({"name": '"typo"', "data.label": '"stat"'}, SHORT_WAIT, code=FAILED)
+        self.assertIn("`signet retire typo`", self.fleet.signet("status").stdout)
+        model = content(self.fleet.model("a"))
+        self.refuses("there is no job 'other'", "retire", "other")
+        for job in "typo", "j":
+            self.assertIn(f"signet-retrain@{job}.timer", self.fleet.signet("retire", job).stdout)
+        self.restart_coordinator()
+        self.assertEqual((self.fleet.ask("status")["jobs"], self.fleet.models()), ([], {}))
+        self.assertEqual((len(self.fleet.ask("runs")["runs"]), content(self.fleet.model("a"))), (2, model))
+        self.fleet.switch_off("b")
+        self.assertIn("is withheld", self.train(needs_all, code=USELESS))
+        self.assertFalse(self.is_overdue_after(9))
+
+
+class Terminal(FleetCase):
+    command = ("serve",)
+
+    def screen(self, width, *arguments):
+        ours, theirs = os.openpty()
+        self.addCleanup(os.close, ours)
+        termios.tcsetwinsize(theirs, (24, width))
+        with subprocess.Popen([self.fleet.program("signet"), *arguments], cwd=self.fleet.folder, stdout=theirs,
+                              env=clean_environment(self.fleet.folder, TERM="xterm")) as process:
+            os.close(theirs)
+            data = b""
+            with contextlib.suppress(OSError):  # The program has closed the terminal.
+                while piece := os.read(ours, 4096):
+                    data += piece
+        self.assertEqual(process.returncode, 0)
+        return data.decode().replace("\r\n", "\n")
+
+    def test_two_jobs_fit_one_screen(self):
+        self.open("pump-house-north", "b")
+        self.train({"round.agents": "2"})
+        self.train(REGRESSION, {"name": '"levels"', "round.agents": "2"})
+        self.fleet.switch_off("b")
+        for command in "status", "runs", "models", "agents":
+            for width in 40, 80, 120:
+                text = self.screen(width, command)
+                self.assertLessEqual(max(map(len, text.splitlines())), width, text)
+                self.assertNotIn(self.fleet.path(), text)
+        status = self.screen(80, "status")
+        self.assertLessEqual(status.count("\n"), 22, status)
+        self.assertRegex(status, r"(?s)^j: .*in use +run 1 on 2 boards\n +result [^\n]*trivial answer.*"
+                                 r"\nlevels: .*in use +run 2 on 2 boards\n +result [^\n]*trivial answer")
+        self.assertIn("pump-house-north", self.screen(80, "models"))
+        full, piped = self.screen(80, "status", "--full"), self.fleet.signet("status").stdout
+        self.assertIn(self.fleet.path(), piped)
+        self.assertEqual(*([line[:12] for line in text.splitlines()] for text in (full, piped)))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
