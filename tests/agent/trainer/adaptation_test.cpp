@@ -4,6 +4,7 @@
 #include <cmath>
 #include <vector>
 
+#include "agent/trainer/batch_source.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/random.hpp"
 #include "core/data/sampler.hpp"
@@ -169,6 +170,18 @@ TEST_CASE("adaptation keeps the balance of classes that the job asks for", "[age
   CHECK(lead() > 2.2F);
   job.training.balance_classes = true;
   CHECK(lead() < 1.8F);
+}
+
+TEST_CASE("batches repeat a very rare class, unless the job is private", "[agent][trainer]") {
+  Job job = class_job(2);
+  job.training.balance_classes = true;
+  const Dataset data = with_classes({6400, 20});
+  const BatchSource source = batch_source(job, data, {});
+  CHECK(source.samples.size() == 6400 + 200);
+  // Only the imbalance that the repeats leave is corrected.
+  CHECK(source.class_offsets == batch_source(job, with_classes({6400, 200}), {}).class_offsets);
+  job.privacy.epsilon = 1;
+  CHECK(batch_source(job, data, {}).samples.empty());
 }
 
 TEST_CASE("adaptation replaces missing values as predictions do", "[agent][trainer]") {

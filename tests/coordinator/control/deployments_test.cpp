@@ -187,8 +187,8 @@ TEST_CASE("a job's health names its missing, absent, odd and stale boards", "[de
   fleet.report("a", {{.job = "room", .data_age_days = kStaleDays - 1}});
   fleet.report("b", {{.job = "room", .data_age_days = kStaleDays}});
   CHECK(health().text ==
-        "last good run 5 h ago (run 1); run 2 gave no useful model; missing: 'c'; odd data: 'a' "
-        "(new models are held back); no new data for 3 days: 'b'");
+        "last good run 5 h ago (run 1); run 2 gave no useful model; missing: 'c'; odd data: 'a'; "
+        "no new data for 3 days: 'b'");
   CHECK(health().absent == Names{"b"});
   CHECK_FALSE(health().healthy);
   fleet.rename("c", "shed");
@@ -288,6 +288,17 @@ TEST_CASE("a job's health names the boards that do not get its models", "[deploy
   CHECK(fleet.problems().empty());
   fleet.answer("c", OfferOutcome::Declined, 0);
   CHECK(fleet.problems() == "no model: 'c'");
+}
+
+TEST_CASE("the remedy of an unmeasured class names the board that was away", "[deployments]") {
+  GoodFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
+  run.run.classes.recalls[1].recall.reset();
+  run.run.classes.unmeasured = {"b", "c"};
+  CHECK(fleet.night(run).ends_with("was not measured, because 'c' missed the evaluation"));
+  CHECK(fleet.remedies() ==
+        Names{"Start the job again, and let 'c' train until the run has ended."});
+  CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
 }
 
 TEST_CASE("a job's health names a full disk and a cloned card", "[deployments]") {

@@ -65,6 +65,35 @@ TEST_CASE("each entity is configured once, and its value is in the state of its 
   CHECK(board.at("last_vote") == "2025-12-18T15:59:00+00:00");
 }
 
+TEST_CASE("each job has a problem sensor until it is retired", "[coordinator][mqtt]") {
+  test::PageScene scene;
+  HomeAssistant home = assistant();
+  auto snapshot = *scene.snapshot();
+  const auto after = [&](int time) {
+    return home.new_messages(scene.fixture.now + seconds(time), kClock, snapshot);
+  };
+  const std::string state = "signet/5ca1ab1e/job/room";
+  JobHealth& job = snapshot.status.jobs.emplace_back();
+  job.name = "room";
+  job.healthy = true;
+  const auto first = after(0);
+  const auto config = std::ranges::find_if(
+      first, [&](const MqttMessage& one) { return one.payload.find(state) != std::string::npos; });
+  REQUIRE(config != first.end());
+  CHECK(config->topic.starts_with("homeassistant/binary_sensor/"));
+  CHECK(json::parse(config->payload).at("device_class") == "problem");
+  CHECK(payload_of(first, state).at("problem") == "OFF");
+  job.healthy = false;
+  CHECK(payload_of(after(20), state).at("problem") == "ON");
+
+  snapshot.status.jobs.clear();
+  snapshot.status.retired_jobs = {"room"};
+  const auto last = after(40);
+  CHECK(std::ranges::any_of(last, [&](const MqttMessage& one) {
+    return one.topic == config->topic && one.payload.empty();
+  }));
+}
+
 TEST_CASE("only changes are sent, and states are repeated before they expire",
           "[coordinator][mqtt]") {
   test::PageScene scene;

@@ -241,7 +241,8 @@ TEST_CASE("a device that mostly rests keeps its state, and the share is named", 
         std::string::npos);
 }
 
-TEST_CASE("a state holds until its next line or `unavailable`, or a silent week", "[resampling]") {
+TEST_CASE("a state holds until its next line or `unavailable`, but not in a silent week",
+          "[resampling]") {
   for (DataSpec spec : {forecast(1800), single_rows(1800)}) {
     spec.table.resampling = Resampling::States;
     Dice dice(7);
@@ -256,8 +257,8 @@ TEST_CASE("a state holds until its next line or `unavailable`, or a silent week"
     const Log rows = Rows(spec, text).devices["a"];
     log.push_back({5 * kDay + 20 * kHour, 0});
     check_near(part_of(rows, 0, 8 * kDay), plain_means(log, 1800, kDay));
-    check_near(part_of(rows, 8 * kDay, 18 * kDay),
-               plain_means({{8 * kDay, 50}, {15 * kDay, 0}}, 1800, 7 * kDay));
+    CHECK(part_of(rows, 8 * kDay + kHour, 18 * kDay).empty());
+    CHECK(part_of(rows, 18 * kDay, 19 * kDay).size() == 48);
     if (spec.series.forecasts())
       CHECK(parse_csv(spec, view_bytes(text), "t")->notes().series.find("from 3 series") !=
             std::string::npos);
@@ -272,7 +273,7 @@ TEST_CASE("a state holds while any sensor reports, even one that the job does no
   for (DataSpec spec : {forecast(1800), single_rows(1800)}) {
     spec.table.resampling = Resampling::States;
     check_near(Rows(spec, text).devices["a"],
-               plain_means({{0, 21}, {27 * kDay, 0}}, 1800, 99 * kDay));
+               plain_means({{0, 21}, {20 * kDay, 0}}, 1800, 99 * kDay));
     spec.series.gap_s = 2 * kDay;
     check_near(Rows(spec, text).devices["a"],
                plain_means({{0, 21}, {2 * kDay, 0}}, 1800, 99 * kDay));
