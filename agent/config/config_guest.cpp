@@ -17,11 +17,10 @@ void add_guest_keys(config::KeyTable<AgentConfig>& keys) {
   const auto now = [](config::KeyInfo& info) { info.may_change = true; };
   auto& hot = keys.integer(
       {"guest.too_hot_c",
-       "Pause training when any temperature sensor reaches this limit; resume, slowly at first, "
-       "when all are 2 degrees below it. If unset, the limit is 80 and applies only to the sensors "
-       "of "
-       "single-board computers (such as cpu-thermal), not to those of a PC. 150 disables the "
-       "limit.",
+       "Pause training when any temperature sensor reaches this limit, until all are 2 degrees "
+       "below it. Training is slowed from 5 degrees below it. If unset, the limit is 80 and "
+       "applies only to the sensors of single-board computers (such as cpu-thermal), not to those "
+       "of a PC. 150 disables the limit.",
        "75"},
       {30, Guest::kNeverTooHot, "C"}, [](auto& c) -> auto& { return c.guest.too_hot_c; });
   now(hot);
