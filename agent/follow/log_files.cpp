@@ -85,7 +85,12 @@ void LogFiles::carry_over(std::vector<LogFile>& found,
 }
 
 const std::vector<LogFile>& LogFiles::scan(const std::optional<LogFile>& current) {
+  const FileId folder = nearest_folder(followed_.path);
   std::vector<LogFile> found = list();
+  const bool was_watched = std::exchange(folder_, folder) == folder;
+  const bool are_recordings = followed_.spec.series.whole_recordings ||
+                              followed_.spec.table.label_from != LabelSource::Column;
+  if (are_recordings && was_watched) disks_.insert(folder.device);
   if (found.empty()) return none_;  // The files may come back, as on a network drive.
   carry_over(found, current);
   const std::set<std::uint64_t> earlier_disks = disks_;

@@ -29,7 +29,8 @@ class LogFiles {
   /// read. The result is valid until the next call.
   ///
   /// All that the first scan to find files on a disk sees there is history. File times cannot tell,
-  /// because a board's clock is behind after a power cut.
+  /// because a board's clock is behind after a power cut. But recordings that are written into a
+  /// watched folder are new, like photos.
   const std::vector<LogFile>& scan(const std::optional<LogFile>& current);
 
   /// The file with the newest rows, in the log that was written last. scan() must have found files.
@@ -51,6 +52,7 @@ class LogFiles {
   const FollowedPath& followed_;
   std::vector<LogFile> files_, none_;
   std::set<std::uint64_t> disks_;  // the devices on which a scan has found files
+  std::optional<FileId> folder_;   // nearest_folder() at the last scan
 };
 
 /// True if two paths differ only in their numbers, as daily and rotated files do.
