@@ -18,7 +18,10 @@ cat <<'END'
 the manual page (`man` or `markdown`), or a completion script (`bash` or `zsh`). [configuration.md](configuration.md) has the keys of
 the files, and the [exit codes](configuration.md#exit-codes).
 END
+# Only `signet status` explains the options that all questions to the coordinator share.
+# shellcheck disable=SC2016  # Markdown's backticks
+shorten='/^### signet agents/,${/^\| `--state FILE`/{N;N;s/.*--control.*`--json`.*/| `--state`, `--control`, `--json` | as for [status](#signet-status) |/}}'
 for program in cli/signet agent/signet-agent coordinator/signet-coordinator; do
   echo
-  "$build/$program" --generate markdown
+  "$build/$program" --generate markdown | sed -E "$shorten"
 done
