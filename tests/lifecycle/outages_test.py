@@ -67,10 +67,11 @@ class Holds(FleetCase):
         self.await_round(held + 2)
         self.heat(85)
         held = self.await_hold("paused: too hot")
-        time.sleep(3)
+        told = next(line for line in self.waiting.stderr if "waiting for c" in line)
+        self.assertRegex(told, r"waiting for c \(.*\), for \d+ min at most")
         self.assertEqual(self.await_hold(), held)
         self.heat(50)
-        self.assertRegex(self.finish(), r"waiting for c \(.*\), for \d+ min at most")
+        self.finish()
         self.assertEqual(*(labels(self.fleet.path("runs", run, "offered"))["digest"] for run in "12"))
 
     def test_the_run_goes_on_when_its_time_is_used_up(self):

@@ -63,7 +63,8 @@ class FirstModel(BrokerScene):
         service = self.terminal(commands("predict"), "office")
         self.wait_for_words(service, "waiting for new samples")
         self.shell(append, "office")
-        self.wait_for(lambda: service.text().count(",model\n") == 24)
+        self.wait_for(lambda: len(re.findall(r",(?:model|blend)\n", service.text())) == 24)
+        self.assertGreater(service.text().count(",model\n"), 12)
         return service
 
     def test_csv_logs_become_a_forecast_that_is_retrained(self) -> None:

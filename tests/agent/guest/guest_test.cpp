@@ -187,9 +187,9 @@ TEST_CASE("other rules count from the next look on", "[agent][guest]") {
   guest.set_rules(rules);
   CHECK(guest.judge(at(1), warm("cpu-thermal", 75)).pace == Pace::Paused);
   guest.set_rules({});
-  // It goes on at five degrees below the new limit, as after any heat.
-  CHECK(guest.judge(at(2), warm("cpu-thermal", 75)).pace == Pace::Paused);
-  CHECK(guest.judge(at(3), warm("cpu-thermal", 74)).pace == Pace::Full);
+  // It goes on at two degrees below the new limit, as after any heat.
+  CHECK(guest.judge(at(2), warm("cpu-thermal", 79)).pace == Pace::Paused);
+  CHECK(guest.judge(at(3), warm("cpu-thermal", 78)).pace == Pace::Slow);
 }
 
 TEST_CASE("the log lists the available and missing sensors", "[agent][guest]") {

@@ -41,7 +41,7 @@ TEST_CASE("columns and classes are matched by name, and a missing class is wrong
   const SampleErrors plain = errors_of(card, identity, data, {card});
   CHECK(plain.errors == std::vector<double>{0, 0, 0, 1});
   CHECK(plain.score.accuracy == 0.75);
-  CHECK(errors_of(card, identity, data, {card, true}).mean() == Approx(1.0 / 3));
+  CHECK(errors_of(card, identity, data, {card, true}).mistakes.share() == Approx(1.0 / 3));
 
   card.feature_names = {"u", "w"};
   CHECK_FALSE(sample_errors(card, identity, data, std::vector<std::size_t>{0}, {card}));

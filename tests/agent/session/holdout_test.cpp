@@ -153,17 +153,22 @@ TEST_CASE("the final result is sent even if these parameters were evaluated befo
   CHECK(fixture.exit);
 }
 
-TEST_CASE("a board that must pause at the end leaves without a judgement", "[agent][session]") {
-  for (const bool from_before : {true, false}) {
-    HoldoutBench fixture;
-    fixture.update(0);
-    fixture.trained();
-    const AllowanceChanged pause{{Pace::Paused, "hot"}};
-    if (from_before) fixture.step(pause);
-    fixture.update(1);
-    fixture.goodbye(GoodbyeReason::Finished, 2);
-    if (!from_before) fixture.step(pause);
-    CHECK(fixture.exit);
+TEST_CASE("a paused board evaluates the final model only if it has voted to the end",
+          "[agent][session]") {
+  for (const bool has_voted : {true, false}) {
+    for (const bool from_before : {true, false}) {
+      HoldoutBench fixture;
+      fixture.update(0);
+      fixture.trained();
+      const AllowanceChanged pause{{Pace::Paused, "hot"}};
+      if (from_before || !has_voted) fixture.step(pause);
+      fixture.update(1);
+      if (!has_voted) fixture.update(2);
+      fixture.goodbye(GoodbyeReason::Finished, has_voted ? 2 : 3);
+      if (!from_before && has_voted) fixture.step(pause);
+      CHECK(fixture.exit.has_value() == !has_voted);
+      CHECK(fixture.portion.has_value() == has_voted);
+    }
   }
 }
 

@@ -84,7 +84,7 @@ TEST_CASE("a board with odd data gets a run's model only if it has none", "[depl
       {.offer = {0, "room", RunId{2}, "2", 2, 10}, .automatic = true, .odd_boards = {"a", "c"}},
       100);
   CHECK(fleet.runs_for("a") == Names{"1"});
-  CHECK(fleet.model_of("a").state == ModelState::Current);
+  CHECK(fleet.model_of("a").state == ModelState::HeldBack);
   for (const char* board : {"b", "c"}) fleet.answer(board, OfferOutcome::Taken, 2);
   CHECK(fleet.model_of("c").offered == "2");
   fleet.rename("a", "attic");

@@ -273,7 +273,7 @@ TEST_CASE("a state holds while any sensor reports, even one that the job does no
   for (DataSpec spec : {forecast(1800), single_rows(1800)}) {
     spec.table.resampling = Resampling::States;
     check_near(Rows(spec, text).devices["a"],
-               plain_means({{0, 21}, {20 * kDay, 0}}, 1800, 99 * kDay));
+               plain_means({{0, 21}, {20 * kDay + 1800, 0}}, 1800, 99 * kDay));
     spec.series.gap_s = 2 * kDay;
     check_near(Rows(spec, text).devices["a"],
                plain_means({{0, 21}, {2 * kDay, 0}}, 1800, 99 * kDay));
