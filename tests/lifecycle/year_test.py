@@ -244,7 +244,10 @@ class Year:
         if not event and not health["healthy"]:
             self.complain(event, "a quiet week is not healthy: " + health["text"])
         cause = CONNECTED.get(event)
-        if cause and self.compares and "medium" not in problems.get(cause, {}).get("boards", []):
+        is_named = "medium" in problems.get(cause, {}).get("boards", [])
+        if event == "slow" and self.kind == "external" and not is_named:  # So few rounds can all wait for it.
+            is_named = "'medium' set the pace" in "".join(self.fleet.ask("status")["slow_boards"])
+        if cause and self.compares and not is_named:
             self.complain(event, f"the cause is not named: {health['text']}")
         # A board may keep a better model for weeks. The comparison with a new one shows whether it does.
         is_healthy = set(problems) <= {"declined"}
