@@ -32,7 +32,7 @@ def await_instant(fleet, rng, since):
 
 def goes_on_at(coordinator):
     """Where a coordinator that was started after a kill said that it goes on; None if it did not live to say so."""
-    found = re.search(r"resuming run .* at round (\d+)"(coordinator))
+    found = re.search(r"resuming run .* at round (\d+)", coordinator.text())
     return int(found[1]) if found else None
 
 
@@ -45,7 +45,7 @@ def check_back(coordinator):
 def check_no_resync(fleet):
     """Agents follow by updates alone: one that is ahead of the saved rounds would need a snapshot."""
     for process in fleet.agents.values():
-        taken = re.search(r"fetching the coordinator's model|caught up by snapshot"(process))
+        taken = re.search(r"fetching the coordinator's model|caught up by snapshot", process.text())
         require(taken is None, f"{process.log}: an agent was ahead of what was saved")
 
 
