@@ -14,7 +14,6 @@ import sqlite3
 import struct
 import sys
 import tempfile
-import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "support"))
 from daemons import BaseFleet  # noqa: E402
