@@ -67,8 +67,8 @@ class Case:
         onnx.checker.check_model(self.model, full_check=True)
         graph = self.model.graph
         for constant in graph.initializer:  # Static quantisation takes its scales from these.
-            if constant.data_type == constant.FLOAT and not constant.name.startswith("code"):  # of data.missing
-                assert numpy.abs(numpy_helper.to_array(constant)).max() < 1e15, f"{name} has a huge {constant.name}"
+            if constant.data_type == constant.FLOAT and not name.endswith(".missing"):  # Integers have no NaN.
+                assert abs(numpy_helper.to_array(constant)).max() < 1e15, f"{name} has a huge {constant.name}"
         shape = [size.dim_value for size in graph.input[0].type.tensor_type.shape.dim][1:]
         self.names = [output.name for output in graph.output]
         self.samples = read_floats(os.path.join(folder, name + ".input")).reshape([-1] + shape)
