@@ -1,17 +1,19 @@
 find_package(Catch2 REQUIRED)
 include(Catch)
 
+# The modules are optimised; assertions run once.
+set(signet_test_options $<$<NOT:$<CONFIG:Debug>>:-Og>)
+
 # main() and the reporters, built once and outside unity builds (the runner part of Catch is large).
 add_library(signet_test_main OBJECT support/main.cpp support/source_folder.cpp support/version.cpp)
 target_link_libraries(signet_test_main PUBLIC Catch2::Catch2 PRIVATE signet::options)
-target_compile_options(signet_test_main PRIVATE -O0 -g0)
+# It is linked first, so that all modules call its copy of std::string, which must not be unoptimised.
+target_compile_options(signet_test_main PRIVATE ${signet_test_options} -g0)
 target_include_directories(signet_test_main PUBLIC ${PROJECT_SOURCE_DIR})
 set_target_properties(signet_test_main PROPERTIES UNITY_BUILD OFF)
 set_source_files_properties(support/source_folder.cpp PROPERTIES
   COMPILE_DEFINITIONS SIGNET_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")
 
-# The modules are optimised; assertions run once.
-set(signet_test_options $<$<NOT:$<CONFIG:Debug>>:-Og>)
 signet_precompile(signet_precompiled_tests ${signet_test_options} <filesystem> <fstream> <tests/support/catch.hpp>)
 
 # An emulator takes some thirty times as long, a sanitizer five times.
