@@ -22,12 +22,3 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
     set_target_properties(${target} PROPERTIES SIGNET_HEADERS signet_precompiled_cold)
   endforeach()
 endif()
-
-# Optimising code with sanitizers takes several times as long as compiling it, which pays only for these modules.
-option(SIGNET_DEBUG_LOOPS "Optimise the modules in which the tests of a debug build spend their time" OFF)
-if(SIGNET_DEBUG_LOOPS)
-  foreach(module agent_session backbone base baselines data input kernels model optim paper pictures privacy round
-                 rule_check rules signs simulation sound trainer vote wire)
-    target_compile_options(signet_${module} PRIVATE -O1)
-  endforeach()
-endif()
