@@ -7,7 +7,7 @@ if(NOT CMAKE_CROSSCOMPILING AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
   foreach(way installed built fetched)
     set(name "library: the examples of docs/library.md build and run with the library ${way}")
     signet_add_script(${name} library_page_test.py ${way} ${CMAKE_COMMAND}
-              ${PROJECT_BINARY_DIR} $<TARGET_FILE:signet> SLOW NEEDS signet_library)
+              ${PROJECT_BINARY_DIR} $<TARGET_FILE:signet> SLOW TIMEOUT 900 NEEDS signet_library)
   endforeach()
 endif()
 

@@ -58,8 +58,7 @@ def probabilities(sample):
 
 def run(*command, folder=None):
     """Returns what the command prints; it must succeed."""
-    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False,
-                          timeout=1800 if WAY == "cloned" else 280)
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     if done.returncode != 0:
         raise AssertionError(f"{command} ended with {done.returncode}:\n{done.stdout}{done.stderr}")
     return done.stdout
