@@ -38,6 +38,7 @@ EVENTS = ("stall", "new card", "new log", "wrong unit", "liars", "stop", "kills"
 # plays the other absences.
 CONNECTED = {"slow": "too_slow", "early crash": "no_trainer", "late crash": "no_trainer"}
 NO_COORDINATOR, FAILED, STOPPED, USELESS = 6, 8, 10, 12
+SHORT_FORM = (0, 3, 5, 6, 9)  # classes, forecast, external, anomalies, and classes of 0.4; ./dev nights plays all
 NEW_MODEL_EVERY = 3  # weeks
 FIRST_WEEK = max(WEEKS_KEPT.values())
 
@@ -353,7 +354,7 @@ def main():
     parser.add_argument("--jobs", type=int, default=4, help="seeds at a time")
     parser.add_argument("--keep", action="store_true", help="keep the folders of failed seeds")
     options = parser.parse_args()
-    cases = [(seed, not options.without_comparison) for seed in options.seeds or range(len(KINDS) + 1)]
+    cases = [(seed, not options.without_comparison) for seed in options.seeds or SHORT_FORM]
     must_fail = [] if options.seeds else [(0, False)]
     folder = tempfile.mkdtemp(prefix="signet-year-")
     try:
