@@ -61,15 +61,18 @@ python_files_added() { # REVISION
 # Each folder is checked separately, because its scripts import each other, and names repeat between folders. Tests and
 # examples need no annotations, but those that they have must be right.
 check_types() {
-  local files folder untyped code=0
+  local files folder options code=0
   files=$(python_files_added "$types_since" | grep -vE '^(tests|python/examples)/' || true)
   files+=$'\n'$(python_files_added "$tidy_since" | grep -E '^(tests|python/examples)/' || true)
   for folder in $(xargs -r dirname <<<"$files" | sort -u); do
-    untyped=()
-    if [[ $folder =~ ^(tests|python/examples) ]]; then untyped=(--allow-untyped-defs --allow-incomplete-defs --no-check-untyped-defs); fi
+    # Each set of options has a cache, because mypy discards one that was written with others.
+    options=(--cache-dir build/mypy/sources)
+    if [[ $folder =~ ^(tests|python/examples) ]]; then
+      options=(--cache-dir build/mypy/tests --allow-untyped-defs --allow-incomplete-defs --no-check-untyped-defs)
+    fi
     say "$folder:"
     grep -x "$folder/[^/]*" <<<"$files" |
-      run_in_root env MYPYPATH=python xargs /usr/bin/mypy --cache-dir build/mypy "${untyped[@]}" || code=1
+      run_in_root env MYPYPATH=python xargs /usr/bin/mypy "${options[@]}" || code=1
   done
   return "$code"
 }
