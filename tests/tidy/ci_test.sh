@@ -16,6 +16,7 @@ git -C "$folder" commit -q --allow-empty -m second
 cat >"$folder/dev" <<'DEV'
 #!/usr/bin/env bash
 echo "$*" >>"$(dirname "$0")/asked"
+if [[ -n ${FAKE_SCRIPT:-} && $1 == lint ]]; then kill "$FAKE_SCRIPT" && sleep 600; fi
 case "$*" in
   "${FAKE_FAILING:-none}"*) exit 1 ;;
   "test --complete")
@@ -33,7 +34,7 @@ mkdir -p "$folder/tests/library"
 export PATH=$folder/bin:$PATH
 mkdir "$folder/bin"
 printf '#!/bin/sh\nexit 1\n' >"$folder/bin/ninja"
-printf '#!/bin/sh\n' | tee "$folder/bin/cmake" >"$folder/bin/ctest"
+printf '#!/bin/sh\n' | tee "$folder"/bin/{cmake,renice} >"$folder/bin/ctest"
 chmod +x "$folder"/bin/*
 
 fail() {
@@ -64,7 +65,7 @@ chmod +x "$folder/build/dev/tests/tidy/test_tidy"
 
 # Each group is a job of the workflow, runs its whole list, and fails with any of its steps.
 declare -A steps=(
-  [default]='test --complete,format --check,lint,page --check,neon,test parsers,bench --preset dev quick,bench arm arm64 --check,kills --preset dev --count 12,faults --preset dev --seconds 1,page test'
+  [default]='build dev,build parsers,test --complete,format --check,lint,page --check,neon,test parsers,bench --preset dev quick,bench arm arm64 --check,kills --preset dev --count 12,faults --preset dev --seconds 1,page test'
   [asan]='test asan -- --label-exclude ^(long|tests/tidy)$'
   [tsan]='test threads'
   [attacks]='hostile --preset dev --seconds 1,fuzz --seconds 4'
@@ -72,7 +73,7 @@ declare -A steps=(
   [boards]='mca --check,bench --preset dev gradients --only-memory --memory-max 52,bench arm armhf armv6 --check,neon armhf'
   [nights]='nights'
   [release]='build release,build dev test_system,check32')
-asked() { [[ $(paste -sd , "$folder/asked") == "$1" ]] || fail "the steps were: $(<"$folder/asked")"; }
+asked() { [[ $(sort "$folder/asked") == "$(tr , '\n' <<<"$1" | sort)" ]] || fail "the steps were: $(<"$folder/asked")"; }
 jobs=$(sed -n 's/^ *group: \[\(.*\)\]$/\1/p' "$here/../../.github/workflows/test.yml" | tr -d ,)
 run 2 no-such-revision
 has "[${jobs// /|}]"
@@ -92,10 +93,9 @@ tail -n 6 <<<"$output" | grep -qx 'a round was lost' || fail 'the end does not r
 asked "${steps[default]}"
 
 # The time ends before any test has run.
-FAKE_SLOW='test' run 1 --minutes 0.04
+FAKE_SLOW='test' run 1 --minutes 0.08
 has 'failed: tests (stopped after'
-has 'failed: format (not started'
-has 'failed: lint (not started'
+has '== lint: ok' # It does not wait for the tests.
 has 'failed: NEON kernels under qemu (not started'
 has 'failed: parsers under the sanitizers (not started'
 has 'failed: kills (not started'
@@ -108,7 +108,13 @@ ends_with '1 passed, 1 failed'
 
 FAKE_SLOW=lint run 1 --minutes 0.1
 has 'failed: lint ('
+has 'failed: instructions on arm64 (not started'
+has '== kills: ok'
 ends_with '12 passed, 0 failed, 1 skipped'
+
+# Stopping the script also stops the steps in the background, which would keep the pipe open for ten minutes.
+# shellcheck disable=SC2016
+bash -c 'FAKE_SCRIPT=$$ exec "$0"' "$folder/.ci/run" 3>&1 | cat >/dev/null && fail 'the script was not stopped'
 
 run 2 asan tsan
 run 2 --minutes soon

@@ -218,6 +218,9 @@ need_packages() { # GROUP...
   say "./dev needs ${#missing[@]} Debian package$( ((${#missing[@]} == 1)) || printf s):"
   for package in "${missing[@]}"; do printf '  %-24s %s\n' "$package" "$(reason_for "$package")"; done
   require_sudo "as root: apt-get install ${missing[*]}"
-  quietly "installing them" "$root/build/packages.log" \
-    install_packages "${missing[@]}"
+  # Commands that run at the same time take turns, because they share the log and apt's lists.
+  {
+    flock 9
+    quietly "installing them" "$root/build/packages.log" install_packages "${missing[@]}" 9<&-
+  } 9<"$root"
 }
