@@ -44,6 +44,8 @@ class Figures(FleetCase):
         offered, in_use = labels(self.fleet.path("runs/1/offered")), self.fleet.decisions()["a"]
         error = float(offered["test_mean_error"])
         self.assertLess(int(offered["round"]), 1500)
+        self.assertIn(f"the run chooses the model of round {offered['round']}, because it has the best result",
+                      self.fleet.coordinator.text())
         self.assertIn(f"mean error {error:.4g}", printed)
         for _ in "before", "after a restart":
             status, run = self.fleet.ask("status"), self.fleet.ask("runs", "1")["runs"][0]
