@@ -131,8 +131,8 @@ struct RunAttendance {
 /// What the owner expects of a job. Unlike a JobRecord, it needs no finished run.
 struct JobSchedule {
   std::int64_t overdue_after_s = 0;  ///< 0: the job is never overdue
-  std::int64_t started =
-      0;  ///< the start of its last run, in seconds since 1970; 0 after a rollback
+  /// The start of its last run, in seconds since 1970; 0 after a rollback.
+  std::int64_t started = 0;
   bool is_retired = false;
 
   bool is_overdue(std::int64_t now) const {

@@ -398,8 +398,8 @@ void add_round(Keys& keys) {
   wait(
       {.path = "round.withhold_days",
        .description = "With round.retrain_share = \"all\": once runs have been withheld for so "
-                      "many days, a run "
-                      "of half of the job's boards is offered too. Without it, there is no limit.",
+                      "many days, a run of half of the job's boards is offered too. Without it, "
+                      "there is no limit.",
        .example = "7",
        .to_agents = config::ToAgents::Never},
       {0, 100000, "days"}, [](auto& job) -> auto& { return job.round.withhold_days; });
@@ -463,8 +463,8 @@ void add_state(Keys& keys) {
       {.path = "evaluate.holdout",
        .description =
            "Fraction of each board's samples that is held out from training to evaluate the model. "
-           "The "
-           "same samples are always held out. Set this key if the coordinator has no test data.",
+           "The same samples are always held out. Set this key if the coordinator has no test "
+           "data.",
        .example = "0.1",
        .to_agents = config::ToAgents::WithModels},
       {0, 0.5, "", true}, [](auto& job) -> auto& { return job.evaluate.holdout; });
