@@ -1,6 +1,7 @@
 // What a coordinator finds when it starts: the state file, its journal, and what lies in them.
 #include <memory>
 
+#include "coordinator/round/member_marks.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "coordinator/store/round_journal.hpp"
 #include "coordinator/store/store.hpp"
@@ -55,6 +56,11 @@ Bytes file_after(bool crash, const char* path) {
   if (crash) disk.kill();
   store = Error{};
   return to_bytes(disk.read(path, 0));
+}
+
+void remember_two(Roster& roster) {
+  roster.remember("ada", AgentId{1}, 100);
+  roster.remember("bob", AgentId{2}, 100);
 }
 
 }  // namespace
@@ -133,6 +139,24 @@ std::vector<Bytes> saved_memory_seeds() {
   Bytes carry = state.state(Bytes(24)).joined();
   carry.insert(carry.begin(), std::byte{4});
   return {Bytes(25), trust, VoteFeedback(kFuzzDimension, 4, 1).shared_state(rate).joined(), carry};
+}
+
+void fuzz_saved_marks(ByteView input) {
+  Roster first(Duration{}), second(Duration{});
+  remember_two(first);
+  remember_two(second);
+  if (!restore_marks(input, first)) return;
+  SIGNET_CHECK(restore_marks(pack_marks(first), second), "packed marks can be read");
+  for (const auto& [name, member] : first.members())
+    SIGNET_CHECK(second.find_name(name)->marks == member.marks, "marks are saved whole");
+}
+
+std::vector<Bytes> saved_marks_seeds() {
+  Roster roster(Duration{});
+  remember_two(roster);
+  roster.find_name("ada")->marks = {.outlying = "has another unit", .outvoted = true};
+  roster.find_name("bob")->marks = {.of_job = true, .released = true};
+  return {pack_marks(roster)};
 }
 
 }  // namespace signet::test

@@ -32,6 +32,7 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"state-file", fuzz_state_file, state_file_seeds},
       {"journal", fuzz_journal, journal_seeds},
       {"saved-memory", fuzz_saved_memory, saved_memory_seeds},
+      {"saved-marks", fuzz_saved_marks, saved_marks_seeds, 1024},
       {"control", fuzz_control, control_seeds},
       {"enrolment", fuzz_enrolment, enrolment_seeds},
       {"offers", fuzz_offers, offers_seeds},

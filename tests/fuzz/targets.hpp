@@ -83,6 +83,8 @@ void fuzz_journal(ByteView input);
 std::vector<Bytes> journal_seeds();
 void fuzz_saved_memory(ByteView input);
 std::vector<Bytes> saved_memory_seeds();
+void fuzz_saved_marks(ByteView input);
+std::vector<Bytes> saved_marks_seeds();
 void fuzz_control(ByteView input);
 std::vector<Bytes> control_seeds();
 void fuzz_enrolment(ByteView input);
