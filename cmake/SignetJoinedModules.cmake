@@ -26,6 +26,6 @@ signet_join_modules(agent_follow agent_record live_error)
 signet_join_modules(agent_join agent_doctor agent_finder)
 signet_join_modules(board_data agent_board agent_config)
 
-# With so many files, a compiler stays within the gigabyte that ./dev allows for it.
+# With so many files, a compiler needs about the gigabyte that ./dev allows for it.
 set_target_properties(${signet_cold_modules} signet_data signet_input signet_model signet_predict
                       PROPERTIES UNITY_BUILD_BATCH_SIZE 26)
