@@ -3,8 +3,8 @@
 option(SIGNET_DEBUG_LOOPS "Optimise the modules in which the tests of a debug build spend their time" OFF)
 set(signet_busy_modules "")
 if(SIGNET_DEBUG_LOOPS)
-  set(signet_busy_modules agent_session backbone base baselines data input kernels model optim paper pictures privacy
-                          round rule_check rules signs simulation sound trainer vote wire)
+  set(signet_busy_modules agent_session backbone base baselines data init input kernels model optim paper pictures
+                          predict privacy quality round rule_check rules signs simulation sound trainer vote wire)
 elseif(CMAKE_CXX_FLAGS MATCHES "-fsanitize=" AND CMAKE_BUILD_TYPE STREQUAL "Debug")
   set(signet_busy_modules base input)
 endif()
