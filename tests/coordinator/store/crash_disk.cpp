@@ -43,7 +43,9 @@ void CrashDisk::apply(Bytes& bytes, const Change& change) {
   if (change.size) return bytes.resize(static_cast<std::size_t>(*change.size));
   const std::size_t end = static_cast<std::size_t>(change.at) + change.data.size();
   if (bytes.size() < end) bytes.resize(end);
-  std::ranges::copy(change.data, bytes.begin() + static_cast<std::ptrdiff_t>(change.at));
+  // In libstdc++ 12, ranges::copy() copies byte by byte, which is slow under the sanitizers.
+  std::copy(change.data.begin(), change.data.end(),
+            bytes.begin() + static_cast<std::ptrdiff_t>(change.at));
 }
 
 bool CrashDisk::exists(const std::string& path) const {
