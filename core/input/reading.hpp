@@ -41,6 +41,7 @@ struct RowSelection {
 
 struct IntervalState;
 class KnownTable;
+class LogPeriods;
 class SampleSink;
 
 /// What a caller asks of a pass over data files.
@@ -82,6 +83,7 @@ struct ReadFindings {
   std::optional<std::int64_t> selected_since_ms = {};
   /// The sensors that the job names, and some others; false for those that no file has had so far.
   std::map<std::string, bool> sensors = {};
+  std::shared_ptr<LogPeriods> periods = {};  ///< null if the pass does not use tables of periods
 };
 
 /// One pass over data files. Formats and feature steps change only its findings.
@@ -92,13 +94,15 @@ struct Reading {
   ReadFindings found = ReadFindings();
   Source source = Source();  ///< the current one
   std::size_t sources_count = 1;
-  FeatureCache* cache = nullptr;  ///< for the features of a backbone; may be null
+  FeatureCache* cache = nullptr;   ///< for the features of a backbone; may be null
+  bool needs_normal_rows = false;  ///< an anomaly model learns from them, so periods are left out
 
   /// True if there are other files, so that one may be empty.
   bool several() const { return options.several || sources_count > 1; }
-  /// Loaded samples need their times for the held-out stretches.
+  /// Loaded samples need their times for periods, and for the held-out stretches.
   bool wants_times() const {
-    return options.wants_times || (options.sink == nullptr && spec.series.stretch_ms > 0);
+    return options.wants_times || found.periods != nullptr ||
+           (options.sink == nullptr && spec.series.stretch_ms > 0);
   }
   // See SampleSink for these.
   FilePlace origin_of(const FilePlace& place) const;

@@ -39,6 +39,7 @@ struct Source {
   bool is_history = false;   ///< its rows give no samples, but later ones may need them
   bool is_parallel = false;  ///< it ends a log that covers about the same times as the previous one
   RepeatedRows repeated = RepeatedRows();
+  std::vector<std::string> period_tables = {};  ///< paths of the tables of periods for this file
 
   bool operator==(const Source&) const = default;
 };

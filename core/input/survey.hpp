@@ -15,6 +15,7 @@ struct FileSurvey {
   std::uint64_t rows = 0, unreadable = 0, answered = 0, samples = 0;
   /// Of the rows with a date, in UTC. An ambiguous date counts as the later one.
   std::optional<std::int64_t> oldest_ms, newest_ms;
+  WrittenTime oldest, newest;  ///< the same rows' times as they are written
   bool ambiguous_dates = false;
   bool times_are_guessed = false;  ///< another column may have the times
   std::string first_problem;

@@ -27,6 +27,7 @@ struct PredictOptions {
   std::optional<double> coverage = {};    ///< the share of true values that intervals should hold
   std::optional<std::string> known = {};  ///< a file with the columns of data.known
   bool last = false;                      ///< only the newest prediction of each group is printed
+  bool alarms = false;                    ///< one line is printed for each alarm, not each sample
 };
 
 /// Input and output of the command.
