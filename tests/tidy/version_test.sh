@@ -22,21 +22,21 @@ mkdir -p "$folder/full/cmake"
 cp "$here/../../cmake/archived_commit" "$folder/full/cmake/"
 cp "$here/../../.gitattributes" "$folder/full/"
 git -C "$folder/full" init -q
-expect "0.8.0 " full # no commit yet
+expect "0.9.0 " full # no commit yet
 git -C "$folder/full" add .
 for number in 1 2 3; do git -C "$folder/full" commit -q --allow-empty -m "$number"; done
-expect "0.8.3 $folder/full/.git/logs/HEAD" full
+expect "0.9.3 $folder/full/.git/logs/HEAD" full
 
 git clone -q --depth 1 "file://$folder/full" "$folder/shallow"
-expect "0.8.0+20010909014640 $folder/shallow/.git/logs/HEAD" shallow
+expect "0.9.0+20010909014640 $folder/shallow/.git/logs/HEAD" shallow
 mkdir "$folder/archive" "$folder/bare"
 git -C "$folder/full" archive HEAD | tar -x -C "$folder/archive"
-expect "0.8.0+20010909014640 " archive
-expect "0.8.0 " bare
+expect "0.9.0+20010909014640 " archive
+expect "0.9.0 " bare
 
 if command -v dpkg >/dev/null; then
   previous=0.2.704
-  for version in 0.8.0 0.8.0+20010909014640 0.8.0+20270101000000 0.8.3 0.8.12 0.8.301; do
+  for version in 0.9.0 0.9.0+20010909014640 0.9.0+20270101000000 0.9.3 0.9.12 0.9.301; do
     dpkg --compare-versions "$previous" lt "$version" || { echo "$version is not later than $previous" && exit 1; }
     previous=$version
   done
