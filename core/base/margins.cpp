@@ -30,6 +30,11 @@ bool has_many_more_mistakes(const Mistakes& mistakes, const Mistakes& other) {
   return is_much_higher(mistakes.share_beyond_chance(other), other.share());
 }
 
+bool has_too_many_mistakes_for_board(const Mistakes& mistakes, const Mistakes& other) {
+  constexpr double kForgivenInThousand = 5;
+  return is_much_higher(mistakes.share_beyond_chance(other, kForgivenInThousand), other.share());
+}
+
 // A class with one sample cannot have two mistakes.
 std::uint64_t balanced_samples(std::uint64_t classes, std::uint64_t rarest) {
   return classes * std::max<std::uint64_t>(rarest, 2);

@@ -14,6 +14,9 @@ namespace signet {
 bool is_much_higher(double error, double other);
 /// The same for classifiers, without the mistakes that chance explains.
 bool has_many_more_mistakes(const Mistakes& mistakes, const Mistakes& other);
+/// The same, but forgives five further mistakes in a thousand instead of one. A board's held-out
+/// rows show the false alarms of a model that knows a new fault, but seldom its gain.
+bool has_too_many_mistakes_for_board(const Mistakes& mistakes, const Mistakes& other);
 /// In a balanced accuracy, a mistake in the `rarest` class weighs as much as one among so many
 /// samples.
 std::uint64_t balanced_samples(std::uint64_t classes, std::uint64_t rarest);

@@ -24,8 +24,8 @@ double Mistakes::share() const {
   return samples > 0 ? wrong / samples : 0;
 }
 
-double Mistakes::share_beyond_chance(const Mistakes& other) const {
-  constexpr double kOneInEachClass = 1000, kMoreInAll = 2;
+double Mistakes::share_beyond_chance(const Mistakes& other, double in_thousand) const {
+  constexpr double kMoreInAll = 2;
   // The two go to the smallest classes, where they weigh most.
   std::vector<std::size_t> labels(classes.size());
   std::iota(labels.begin(), labels.end(), std::size_t{0});
@@ -35,7 +35,7 @@ double Mistakes::share_beyond_chance(const Mistakes& other) const {
   for (const std::size_t label : labels) {
     ClassMistakes& one = rest.classes[label];
     const double further = std::max(0.0, one.wrong - share_in_class(other, label) * one.samples);
-    const double of_class = one.samples / kOneInEachClass;
+    const double of_class = one.samples * in_thousand / 1000;
     const double forgiven = std::min(further, of_class + spare);
     spare -= std::clamp(forgiven - of_class, 0.0, spare);
     one.wrong -= forgiven;

@@ -16,10 +16,10 @@ struct Mistakes {
 
   /// One minus the accuracy, or the balanced accuracy.
   double share() const;
-  /// The same without those further mistakes that chance explains, compared with `other`: one in a
-  /// thousand samples of each class, and two more in all. Each counts with the weight of its own
-  /// class, so a fault that may be missed does not excuse thousands of false alarms.
-  double share_beyond_chance(const Mistakes& other) const;
+  /// The same without those further mistakes that chance explains, compared with `other`: so many
+  /// in a thousand samples of each class, and two more in all. Each counts with the weight of its
+  /// own class, so a fault that may be missed does not excuse thousands of false alarms.
+  double share_beyond_chance(const Mistakes& other, double in_thousand = 1) const;
 };
 
 }  // namespace signet
