@@ -171,7 +171,7 @@ class AgentSession {
   FileDownload download_{out_};     // of the backbone; part of Loading::UnderWay
   std::optional<DataSizes> sizes_;  // in place of the summary, if the job has open sizes
   DataSummary summary_;
-  // For Normalise::Board: summary_ when the data were loaded, so that new rows change no scale.
+  // If normalises_on_boards(): summary_ when the data were loaded, so new rows change no scale.
   std::optional<DataSummary> own_figures_;
   std::vector<float> initial_;
 

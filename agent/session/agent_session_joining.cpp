@@ -327,7 +327,7 @@ void AgentSession::on(Instant now, const DataLoaded& event) {
   loading_ = Loading::Done;
   summary_ = event.summary;
   own_figures_.reset();
-  if (job_ && job_->normalise == Normalise::Board) own_figures_ = summary_;
+  if (job_ && normalises_on_boards(*job_)) own_figures_ = summary_;
   initial_ = event.initial_parameters;
   // Only a trainer that is not there yet has no samples.
   const std::string loaded = summary_.samples > 0

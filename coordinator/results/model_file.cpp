@@ -27,7 +27,8 @@ ModelCard shared_card(const Job& job, RunId run, const ExportedModel& model,
   add_rounds(model.round.value, privacy_plan(job), card);
   card.digest = to_hex(model.digest);
   card.tensors = model.tensors;
-  card.scales_on_boards = job.normalise == Normalise::Board;
+  card.scales_on_boards = normalises_on_boards(job);
+  card.levels_on_boards = job.normalise == Normalise::Level;
   card.shared_layers_only = card.scales_on_boards || has_local_layers(job.model);
   add_data(normalisation, card);
   return card;

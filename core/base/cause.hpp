@@ -27,6 +27,10 @@ enum class Cause : std::uint8_t {
   WrongInputShape,
   OtherInterval,  ///< the rows are further apart than data.row_interval
   NoNormalRows,   ///< the anomaly model in use flags nearly the whole log
+  NoNormalClass,  ///< no sample has data.normal_class, so the board has no level
+  UnreadablePeriods,
+  PeriodsWithoutTimes,  ///< the job takes its labels from periods, but the log has no times
+  PeriodsOnOtherClock,  ///< only one of a period and the log has an offset from UTC
 
   // Gradients and the privacy budget.
   LossNotFinite,

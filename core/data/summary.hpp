@@ -21,6 +21,17 @@ struct Directions {
   bool operator==(const Directions&) const = default;
 };
 
+/// Where one input lies on a board in normal operation; see levels.hpp.
+struct InputLevel {
+  std::optional<float> level = {};  ///< none: the input is a time, or has no values
+  float low = 0, high = 0;          ///< of its values
+  bool has_more_values = false;     ///< than these two
+  /// The machine may run in so few samples that `level` is that of its rests.
+  bool runs_rarely = false;
+
+  bool operator==(const InputLevel&) const = default;
+};
+
 /// Number of samples, means and variances. Agents send parts of it (see Disclosure). It has
 /// one entry per feature ("feature"), or one for all features ("all").
 struct DataSummary {
@@ -45,9 +56,10 @@ struct DataSummary {
   std::vector<std::uint8_t> magnitude = {}, target_magnitude = {};
   std::int64_t row_interval_ms = 0;  ///< see RowTraits
 
-  // These two never leave the board.
+  // These three never leave the board.
   std::vector<std::uint64_t> values = {};  ///< [entries], not missing; empty if none is missing
   std::uint64_t labels_digest = 0;
+  std::vector<InputLevel> levels = {};  ///< [entries] with data.normalise = "level", else empty
 
   Directions directions = {};  ///< see main_directions()
   /// For each entry, the tenths of the samples that lack it. Empty unless one is mostly missing.
@@ -97,7 +109,8 @@ struct Normalisation {
 Normalisation normalisation_from(const DataSummary& pooled);
 
 /// The names of `run`, with means and deviations from one board's `own` summary. Its targets are
-/// always normalised, so that all boards have the same scale. The columns must be those of the run.
+/// always normalised, so that all boards have the same scale. If the summary has levels, they are
+/// the means, and the deviations stay those of the run. The columns must be those of the run.
 Normalisation own_normalisation(const DataSummary& own, const Normalisation& run);
 
 /// Reorders the entries of `summary` to the order of `columns`. No change if either has no names.

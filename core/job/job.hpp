@@ -29,6 +29,7 @@ enum class Normalise {
   Feature,
   Board,   ///< like the default of the others, but by each board's own figures
   Whiten,  ///< like that default, and then core/data/whitening.hpp
+  Level,   ///< each board subtracts its own level; see core/data/levels.hpp
 };
 enum class Distribution {
   Equal,    ///< all agents have samples of the same population
@@ -218,6 +219,11 @@ Job decided(Job job, Distribution found);
 std::size_t columns_count(const Job& job);
 /// Number of means that normalise the inputs: 0, 1, or columns_count().
 std::size_t normalised_count(const Job& job);
+
+/// True if each board has its own normalisation, so that a model is only complete on a board.
+inline bool normalises_on_boards(const Job& job) {
+  return job.normalise == Normalise::Board || job.normalise == Normalise::Level;
+}
 
 /// True if the inputs have one unit, as pixels do.
 bool has_common_scale(const Job& job);

@@ -83,7 +83,8 @@ void check_labels(const Job& job, Rules& rules) {
                  ? "is given, but data.label already names the label column: leave one of them out"
                  : "is given, but only model.loss = \"softmax_cross_entropy\" uses labels: leave "
                    "data.label_from out");
-  rules.need(!table || !softmax || in_paths || !job.data.label_column.empty(),
+  rules.need(!table || !softmax || in_paths || !job.data.label_column.empty() ||
+                 takes_labels_from_periods(job.data),
              {"data.label", "data.format"},
              "is missing, but data.format = \"" + job.data.format +
                  "\" with classes needs the label's column");

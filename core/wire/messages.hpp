@@ -88,7 +88,7 @@ struct VoteTerms {
 };
 
 /// Increases when jobs get a key or word that agents must know; see setting_unknown_to().
-inline constexpr std::uint16_t kJobVersion = 7;
+inline constexpr std::uint16_t kJobVersion = 8;
 
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;

@@ -18,6 +18,8 @@ struct StartTerms {
   /// For each target of the run: whether it has the scale in `of_file`, which is in the run's
   /// order.
   std::vector<bool> keeps_target = {};
+  /// Each board subtracts its own level, so the fleet's mean may move without harm.
+  bool has_levels = false;
 };
 
 /// Changes the normalisation that follows from the data of a run. Columns with a name of the file

@@ -300,6 +300,14 @@ std::vector<DataKey> make_keys() {
        .changes_inputs = true,
        .help = "How data.known_file is matched with the log; see docs/forecasts.md.",
        .example = R"(["covered_rows"])"},
+      {.path = "data.normal_class",
+       .type =
+           Text{&DataSpec::normal_class, {"a class's name of 1 to 256 bytes", TextLimit::is_name}},
+       .formats = {"csv"},
+       .since = kFaultsSince,
+       .help = "The class of a healthy machine; all others are faults. Without data.label, the "
+               "faults come from a table of periods beside the log. See docs/faults.md.",
+       .example = R"("normal")"},
       {.path = "data.sound",
        .type = Table{},
        .formats = {"audio"},

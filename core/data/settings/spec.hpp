@@ -162,9 +162,20 @@ struct DataSpec {
   SeriesSpec series = {};  ///< CSV, NPY: samples of consecutive rows, and features from times
   TableSpec table = {};
   MediaSpec media = {};
+  /// In a job for faults, the label of a healthy machine's samples; "" in other jobs.
+  std::string normal_class = {};
 
   bool operator==(const DataSpec&) const = default;
 };
+
+/// The first Hello::job_version that knows DataSpec::normal_class and Normalise::Level.
+inline constexpr std::uint16_t kFaultsSince = 8;
+
+/// True if the rows get their labels from a table of periods beside the log.
+inline bool takes_labels_from_periods(const DataSpec& spec) {
+  return !spec.normal_class.empty() && spec.label_column.empty() &&
+         spec.table.label_from == LabelSource::Column;
+}
 
 /// The settings with which no row makes others unusable, as private jobs need them. Any number of
 /// rows that cannot be used is skipped, and so is the rest of a damaged file. Errors that would

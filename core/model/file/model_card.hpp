@@ -82,6 +82,8 @@ struct ModelCard {
   /// Each board has its own normalisation, and the card has none. shared_layers_only is set, too,
   /// which earlier versions refuse as well.
   bool scales_on_boards = false;
+  /// With scales_on_boards: only the levels are a board's own, and the card has the shared scale.
+  bool levels_on_boards = false;
   SharedTensors tensors = {};  ///< names and buffers for the file of an external model; may be null
   std::optional<ModelPrivacy> privacy = {};
   /// If a board has adapted the model to its own samples, the digest before that; else empty.
