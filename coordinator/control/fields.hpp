@@ -9,10 +9,16 @@ namespace signet {
 // does not write.
 
 template <typename Answer, typename Visit>
-void each_weakest_field(Answer& a, Visit&& visit) {
+void each_finding_field(Answer& a, Visit&& visit) {
   visit.later("weakest_class", a.weakest.name);
   visit.later("weakest_recall", a.weakest.recall);
   visit.later("weakest_on_trained_rows", a.weakest.on_trained_rows);
+  visit.later("weakest_boards", a.weakest.boards);
+  visit.later("finds_all_classes", a.weakest.all_are_found);
+  visit.later("normal_class", a.false_alarms.normal_class);
+  visit.later("false_alarms_in_1000", a.false_alarms.in_1000);
+  visit.later("normal_samples", a.false_alarms.samples);
+  visit.later("new_classes", a.new_classes);
 }
 
 template <typename Answer, typename Visit>
@@ -95,6 +101,8 @@ void each_recall_field(Answer& a, Visit&& visit) {
   visit("name", a.name);
   visit("recall", a.recall);
   visit("boards", a.boards);
+  visit.later("board_count", a.board_count);
+  visit.later("held_out_boards", a.held_out_boards);
 }
 
 template <typename Answer, typename Visit>
@@ -165,7 +173,7 @@ void each_quality_field(Answer& a, Visit&& visit) {
   visit.later("balanced_accuracy", a.score.balanced_accuracy);
   visit.later("trivial_balanced_accuracy", a.trivial.balanced_accuracy);
   visit.later("loss_has_risen", a.loss_has_risen);
-  each_weakest_field(a, visit);
+  each_finding_field(a, visit);
 }
 
 template <typename Answer, typename Visit>

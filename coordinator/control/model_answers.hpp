@@ -31,6 +31,7 @@ struct ModelAnswer {
   std::uint64_t left_out_percent = 0;  ///< see BoardModel
   std::uint64_t declines = 0;          ///< offers that it has declined in a row
   bool loses_to_trivial = false;       ///< on the board's held-out samples
+  bool is_rollback = false;            ///< the newest offer is a deployed earlier run
 
   bool operator==(const ModelAnswer&) const = default;
 };

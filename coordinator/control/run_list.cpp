@@ -48,7 +48,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("continued", r.continued);
   visit.later("balanced_accuracy", r.score.balanced_accuracy);
   visit.later("trivial_balanced_accuracy", r.trivial.balanced_accuracy);
-  each_weakest_field(r, visit);
+  each_finding_field(r, visit);
   each_adapted_field(r, visit);
   if (!details) return;
   visit.later("boards", r.boards);
@@ -170,6 +170,11 @@ std::string result_model(const StatusAnswer& status) {
   return has_last && status.quality.round == status.round ? status.model : "";
 }
 
+bool leads_with_adapted(const RunResult& run) {
+  // Adapted models report no balanced accuracy.
+  return run.adapted.known() && !run.score.balanced_accuracy;
+}
+
 RunResult with_figures(RunResult run, const StatusAnswer& status,
                        std::span<const AgentAnswer> agents) {
   run.job = status.job;
@@ -187,6 +192,8 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.verdict = to_string(verdict_of(status.quality));
   run.warnings = status.quality.warnings;
   run.weakest = status.quality.weakest;
+  run.false_alarms = status.quality.false_alarms;
+  run.new_classes = status.quality.new_classes;
   // The trivial answer of test data says nothing about a result on held-out samples.
   if (status.quality.boards > 0) run.adapted = status.quality.adapted;
   run.slow_boards = status.slow_boards;

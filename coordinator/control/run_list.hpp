@@ -58,7 +58,9 @@ struct RunResult {
   bool is_untested = false, is_of_network = false;  ///< see Quality
   std::string continued = {};                       ///< see StatusAnswer
   WeakestClass weakest = {};
-  ModelScore adapted = {};  ///< see Quality
+  FalseAlarms false_alarms = {};
+  std::vector<std::string> new_classes = {};  ///< see Quality
+  ModelScore adapted = {};                    ///< see Quality
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};
@@ -75,6 +77,9 @@ bool is_good_run(const StatusAnswer& status);
 /// The file of the model that `status.quality` describes. "" while the run trains, and if it has
 /// ended between two evaluations.
 std::string result_model(const StatusAnswer& status);
+
+/// True if the result for people is `run.adapted`, because the boards use their own models.
+bool leads_with_adapted(const RunResult& run);
 
 /// `run` with the figures of `status` and `agents`.
 RunResult with_figures(RunResult run, const StatusAnswer& status,

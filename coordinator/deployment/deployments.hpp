@@ -131,9 +131,9 @@ struct RunAttendance {
 /// What the owner expects of a job. Unlike a JobRecord, it needs no finished run.
 struct JobSchedule {
   std::int64_t overdue_after_s = 0;  ///< 0: the job is never overdue
-  /// The start of its last run, in seconds since 1970; 0 after a rollback.
-  std::int64_t started = 0;
+  std::int64_t started = 0;          ///< the start of its last run, in seconds since 1970
   bool is_retired = false;
+  std::uint64_t last_offer = 0;  ///< DeploymentRecord::last_id at that start
 
   bool is_overdue(std::int64_t now) const {
     return overdue_after_s > 0 && started > 0 && now - started > overdue_after_s;
@@ -197,6 +197,11 @@ class Deployments {
   void set_schedule(const std::string& job, const JobSchedule& schedule);
   /// The name of the run whose model was last offered to all boards; "" if there is none.
   std::string deployed_run(const std::string& job) const;
+  /// True if `signet deploy` has made the offer, of a run before its job's last good one.
+  bool is_rollback(const SavedOffer& offer) const;
+  /// The board's newest offer of the job, if that is a rollback and the board uses its model;
+  /// otherwise null.
+  const SavedOffer* rollback_of(const std::string& job, const std::string& board) const;
   /// True if the job has finished a run, or a board has reported a model of it.
   bool has_heard_of(const std::string& job) const;
 

@@ -1,6 +1,7 @@
 // Which classes a model knows, and which ones a later model has lost.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -17,6 +18,8 @@ struct ClassRecall {
   std::string name;
   std::optional<double> recall = {};     ///< none: it was measured on fewer than kGroupMin samples
   std::vector<std::string> boards = {};  ///< the first few that have measured it
+  std::uint64_t board_count = 0;         ///< all of those; 0: not known
+  std::uint64_t held_out_boards = 0;     ///< the boards that have held-out samples of it
 
   static constexpr std::size_t kBoardsMax = 5;
   /// False if other boards may have the class too.

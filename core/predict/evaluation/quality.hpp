@@ -53,6 +53,16 @@ struct WeakestClass {
   std::string name = {};
   std::optional<double> recall = {};  ///< none: no class was measured
   bool on_trained_rows = false;       ///< too few of its samples were held out
+  std::uint64_t boards = 0;           ///< that have measured it; 0: test data, or not known
+  /// Every class has a recall of 100 % on the held-out samples of several boards.
+  bool all_are_found = false;
+};
+
+/// How often a classifier gives another answer for a sample of the normal class.
+struct FalseAlarms {
+  std::string normal_class = {};
+  std::optional<double> in_1000 = {};  ///< none: no class is the normal one, or it was not measured
+  std::uint64_t samples = 0;           ///< of that class, which the model has not trained on
 };
 
 /// The verdicts of the boards, each against its own trivial answer.
@@ -92,6 +102,8 @@ struct Quality {
   std::vector<std::string> untested_classes;  ///< the first ten without held-out samples
   bool loss_has_risen = false;  ///< the training loss is well above that of the first round
   WeakestClass weakest;
+  FalseAlarms false_alarms;
+  std::vector<std::string> new_classes;  ///< the first ten that the job's last good run lacked
 
   /// True if a model that always gives the same answer would be perfect on the held-out samples.
   bool is_untested() const { return boards > 0 && classes == 1; }
