@@ -69,6 +69,8 @@ class SampleSink {
   /// True for a service. Its places have times even if the model needs none, and an ambiguous
   /// number only costs its line.
   virtual bool follows() const { return false; }
+  /// True if its places need times even if the model does not.
+  virtual bool wants_times() const { return follows(); }
 };
 
 /// Finds data for predictions, as find_log() does. Folders may have files of another format than

@@ -72,7 +72,8 @@ class AnswerReader : public SampleSink {
   AnswerReader(Predictor& predictor, const AnswerOptions& options, Visit visit);
 
   /// Fails like stream_samples().
-  Status read(const Sources& sources, const DataFiles& files) {
+  Status read(const Sources& sources, const DataFiles& files, bool wants_times = false) {
+    wants_times_ = wants_times;
     return stream_samples(spec_, sources, files, *this);
   }
 
@@ -84,7 +85,9 @@ class AnswerReader : public SampleSink {
     return {};
   }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
+  bool wants_times() const override { return wants_times_; }
 
+  bool wants_times_ = false;
   DataSpec spec_;
   std::optional<TrainedInputs> trained_;
   AnswerStream stream_;
