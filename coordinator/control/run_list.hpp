@@ -61,6 +61,7 @@ struct RunResult {
   FalseAlarms false_alarms = {};
   std::vector<std::string> new_classes = {};  ///< see Quality
   ModelScore adapted = {};                    ///< see Quality
+  bool awaits_faults = false;  ///< it has not trained, because no board has marked a fault yet
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};

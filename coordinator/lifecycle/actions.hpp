@@ -42,6 +42,7 @@ struct SaveFailure {
   std::uint64_t number = 0;
   Error error;
   std::map<std::string, Attendance> boards = {};  ///< those of the job, if the run has asked them
+  bool awaits_faults = false;  ///< no failure: a job without a model has only its normal class
 };
 /// Free the run and its files.
 struct ReleaseRun {};
