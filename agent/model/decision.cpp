@@ -19,8 +19,9 @@ Decision decide(const Evidence& evidence) {
   }
   // The newer of two similar models usually suits later rows better.
   const bool classifies = !held.mistakes.classes.empty();
-  const bool does_harm = classifies ? has_many_more_mistakes(held.mistakes, held.old_mistakes)
-                                    : is_much_higher(held.error, held.old_error);
+  const bool does_harm = classifies
+                             ? has_too_many_mistakes_for_board(held.mistakes, held.old_mistakes)
+                             : is_much_higher(held.error, held.old_error);
   return does_harm || !std::isfinite(held.error) ? Decision::DeclineWorse : Decision::Take;
 }
 
