@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/levels.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -230,8 +231,6 @@ std::uint8_t magnitude_of(double mean, double variance) {
 std::vector<std::uint8_t> round_moments(std::uint64_t samples,
                                         std::span<const std::uint64_t> values,
                                         std::span<double> mean, std::span<double> variance) {
-  // A sample must be this many deviations from the mean to move it by a whole step.
-  constexpr double deviations_min = 8;
   std::vector<std::uint8_t> magnitude;
   for (std::size_t e = 0; e < mean.size(); ++e) {
     const std::uint64_t count = values.empty() ? samples : std::min(samples, values[e]);
@@ -241,8 +240,7 @@ std::vector<std::uint8_t> round_moments(std::uint64_t samples,
       mean[e] = variance[e] = kNoValue;
       continue;
     }
-    const auto n = static_cast<double>(count);
-    const double share = std::max(std::sqrt(n), deviations_min) / n;
+    const double share = rounding_share(count);
     variance[e] = round_to(variance[e], share * variance[e]);
     mean[e] = round_to(mean[e], share * std::sqrt(variance[e]));
   }
@@ -344,6 +342,13 @@ DataSummary Dataset::summarise(std::size_t entries) const {
   return summary;
 }
 
+double rounding_share(std::uint64_t samples) {
+  // A sample must be this many deviations from the mean to move it by a whole step.
+  constexpr double deviations_min = 8;
+  const auto n = static_cast<double>(samples);
+  return std::max(std::sqrt(n), deviations_min) / n;
+}
+
 DataSummary rounded(DataSummary summary) {
   summary.magnitude =
       round_moments(summary.samples, summary.values, summary.mean, summary.variance);
@@ -390,6 +395,11 @@ Normalisation normalisation_from(const DataSummary& pooled) {
 Normalisation own_normalisation(const DataSummary& own, const Normalisation& run) {
   const auto ordered = in_order(own, run.columns);
   SIGNET_CHECK(ordered, "the columns were compared with those of the run");
+  if (!own.levels.empty()) {
+    Normalisation centred = run;
+    use_levels(ordered->levels, centred);
+    return centred;
+  }
   Normalisation result{.mean = {}, .deviation = {}, .columns = run.columns, .classes = run.classes};
   add_input_scales(*ordered, result);
   for (std::size_t e = 0; e < own.target_mean.size(); ++e)
@@ -413,6 +423,7 @@ Result<DataSummary> in_order(DataSummary summary, const std::vector<std::string>
   reorder(summary.magnitude);
   reorder(summary.values);
   reorder(summary.empty_tenths);
+  reorder(summary.levels);
   const std::vector<std::int8_t> before = summary.directions.entries;
   for (std::size_t first = 0; first + order->size() <= before.size(); first += order->size())
     for (std::size_t i = 0; i < order->size(); ++i)

@@ -23,7 +23,7 @@ struct Directions {
 
 /// Where one input lies on a board in normal operation; see levels.hpp.
 struct InputLevel {
-  std::optional<float> level = {};  ///< none: the input is a time, or has no values
+  std::optional<float> level = {};  ///< none: the input is a word or a time, or has no values
   float low = 0, high = 0;          ///< of its values
   bool has_more_values = false;     ///< than these two
   /// The machine may run in so few samples that `level` is that of its rests.
@@ -75,6 +75,8 @@ struct DataSummary {
 /// samples. Means and variances are rounded to about their standard error, so that one more sample
 /// rarely changes them. Entries of fewer than kGroupMin samples are NaN, and have a magnitude.
 DataSummary rounded(DataSummary summary);
+/// The step of that rounding for so many samples is once or twice this share of the deviation.
+double rounding_share(std::uint64_t samples);
 
 /// Combines the summaries of disjoint data sets (Chan, Golub and LeVeque's pairwise update, 1979).
 /// The last bits depend on the order, so that callers must use a fixed one. Entries of a part that

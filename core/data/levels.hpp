@@ -1,0 +1,47 @@
+// data.normalise = "level". Machines of one kind run at different levels, but a fault moves their
+// readings alike. Each board therefore subtracts its own *level* from each input, and all divide by
+// one scale, the spread within boards. docs/faults.md has the method and its limits.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/data/settings/spec.hpp"
+#include "core/data/summary.hpp"
+
+namespace signet {
+
+class Dataset;
+
+/// The number of the class `name` among `classes`. Without these, labels are their own numbers.
+std::optional<std::int32_t> label_named(const std::string& name,
+                                        const std::vector<std::string>& classes);
+
+/// Fails with Mismatch unless `data` have kGroupMin normal samples. In data without labels, all
+/// samples count as normal.
+Status check_normal_samples(const Dataset& data, const DataSpec& spec);
+
+/// The level of one input, whose values are in the order of time and not NaN. It is their median,
+/// without the rests if the input is either near zero or at one running value.
+InputLevel level_of(std::vector<float> values);
+
+/// The level of each column in the normal samples, of which large data sets give 50,000 at most.
+/// Words and times have none, and neither has any column if the rows cannot be read.
+std::vector<InputLevel> levels_of(const Dataset& data, const DataSpec& spec);
+
+/// Names the columns whose level may be that of a machine at rest; "" if there are none.
+std::string levels_warning(const Dataset& data, const DataSpec& spec);
+
+/// Replaces the variances in `pooled` by the spread within its `parts`. Columns of 0 and 1 keep
+/// theirs, because they are not centred.
+void use_spread_within(std::span<const DataSummary> parts, DataSummary& pooled);
+
+/// Replaces the means of `run` by a board's `levels`, which are in the same order. Columns with
+/// two values keep theirs, so that a switch means the same on all boards.
+void use_levels(std::span<const InputLevel> levels, Normalisation& run);
+
+}  // namespace signet
