@@ -12,6 +12,7 @@
 
 #include "core/base/error.hpp"
 #include "core/data/array.hpp"
+#include "core/data/levels.hpp"
 #include "core/data/names.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/derived/derived_samples.hpp"
@@ -203,9 +204,18 @@ class DatasetBuilder final : public RowSink {
     if (!floats_ || shape_.size() != 1) return {};
     std::vector<std::string> names = notes_.columns;
     while (names.size() < shape_[0]) names.push_back("feature " + std::to_string(names.size()));
-    return replace_outliers(
-        spec_.outliers, [this](const auto& visit) { return floats_->pass(visit); }, names,
-        notes_.remarks);
+    return replace_outliers(spec_.outliers, pass_without_faults(), names, notes_.remarks);
+  }
+
+  /// The rows of a fault are rare and far from the others, like outliers.
+  FloatPass pass_without_faults() {
+    FloatPass all = [this](const auto& visit) { return floats_->pass(visit); };
+    if (spec_.normal_class.empty() || rows_.labels.empty()) return all;
+    const auto normal = label_named(spec_.normal_class, notes_.classes);
+    return sparing_rows(std::move(all), shape_[0], [this, normal](std::size_t row) {
+      const std::int64_t label = rows_.labels[row];
+      return label >= 0 && label != normal;
+    });
   }
 
   Result<Dataset> make_samples(bool training) {

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstddef>
 #include <span>
+#include <utility>
 
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
@@ -108,6 +109,27 @@ Result<std::vector<PassedColumn>> suspicious_columns(const FloatPass& pass, std:
 }
 
 }  // namespace
+
+FloatPass sparing_rows(FloatPass pass, std::size_t width,
+                       std::function<bool(std::size_t row)> is_spared) {
+  return [pass = std::move(pass), width, is_spared = std::move(is_spared)](const auto& visit) {
+    std::size_t next_row = 0;
+    return pass([&](std::span<float> values) {
+      std::vector<std::span<float>> spared;
+      std::vector<float> hidden;
+      for (std::size_t first = 0; first < values.size(); first += width, ++next_row) {
+        if (!is_spared(next_row)) continue;
+        const std::span<float> row = spared.emplace_back(values.subspan(first, width));
+        hidden.insert(hidden.end(), row.begin(), row.end());
+        std::ranges::fill(row, NAN);
+      }
+      const bool has_changed = visit(values);
+      for (std::size_t i = 0; i < spared.size(); ++i)
+        std::ranges::copy(std::span(hidden).subspan(i * width, width), spared[i].begin());
+      return has_changed;
+    });
+  };
+}
 
 Status replace_outliers(OutlierRule rule, const FloatPass& pass,
                         const std::vector<std::string>& names, std::vector<std::string>& remarks) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstddef>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -23,5 +25,9 @@ namespace signet {
 /// outliers. Fails like `pass`.
 Status replace_outliers(OutlierRule rule, const FloatPass& pass,
                         const std::vector<std::string>& names, std::vector<std::string>& remarks);
+
+/// `pass` with NaN in all rows for which `is_spared` is true. These rows are never changed.
+FloatPass sparing_rows(FloatPass pass, std::size_t width,
+                       std::function<bool(std::size_t row)> is_spared);
 
 }  // namespace signet
