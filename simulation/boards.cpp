@@ -11,6 +11,7 @@
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/data/outlying_boards.hpp"
+#include "core/job/board_figures.hpp"
 #include "core/job/privacy_plan.hpp"
 
 namespace signet {
@@ -92,7 +93,7 @@ Result<Normalisation> run_normalisation(const Job& job, const SimulatedBoards& b
     sort_classes(terms.classes);
     parts.push_back(*std::move(fitting));
   }
-  leave_out(find_outlying(parts), parts);
+  leave_out(find_outlying(parts, odd_data_of(job)), parts);
   Normalisation run = normalisation_for_run(pool_for_run(parts, known), known, parts);
   keep_start_terms(start, job.model.outputs, run);
   return run;
@@ -104,11 +105,7 @@ ReadyFleet ready_fleet(const Job& job, const SimulatedBoards& boards, Normalisat
     const auto data = boards_detail::aligned(board.data, fleet.normalisation);
     HoldoutSplit split = split_holdout(*data, job.evaluate.holdout.value_or(0));
     fleet.boards.push_back(
-        {board.name, data,
-         job.normalise == Normalise::Board
-             ? own_normalisation(data->summarise(normalised_count(job)), fleet.normalisation)
-             : fleet.normalisation,
-         std::move(split)});
+        {board.name, data, normalisation_for(job, *data, fleet.normalisation), std::move(split)});
   }
   // If no real board could report a result, a simulation uses the few samples that there are.
   if (std::ranges::any_of(fleet.boards, [](const ReadyBoard& board) {

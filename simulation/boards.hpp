@@ -26,7 +26,7 @@ SimulatedBoards numbered_boards(std::vector<Dataset> shards);
 struct ReadyBoard {
   std::string name;
   std::shared_ptr<const Dataset> data;  ///< with the run's order of columns and classes
-  Normalisation normalisation;          ///< the run's, or its own with data.normalise = "board"
+  Normalisation normalisation;          ///< the run's, or its own if normalises_on_boards()
   HoldoutSplit split;                   ///< `held` are the samples that an agent reports on
 };
 

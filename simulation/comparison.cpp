@@ -48,7 +48,7 @@ Result<FinalModel> train_pooled(const Job& job, const ReadyFleet& fleet, Baselin
 /// The board keeps the fleet's numbers of classes, so that its model can be judged on all data.
 Result<FinalModel> train_alone(const Job& job, ReadyBoard board, const BaselineSpec& spec,
                                const StartTerms& start) {
-  if (job.model.loss != LossKind::Reconstruction && job.normalise != Normalise::Board) {
+  if (job.model.loss != LossKind::Reconstruction && !normalises_on_boards(job)) {
     auto own = run_normalisation(job, {{board.name, board.data}}, nullptr, start);
     if (!own) return own.error();
     own->columns = board.normalisation.columns;

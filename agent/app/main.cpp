@@ -33,6 +33,7 @@
 #include "agent/trainer/learner.hpp"
 #include "core/base/error.hpp"
 #include "core/data/holdout/holdout.hpp"
+#include "core/job/board_figures.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/platform/board.hpp"
 #include "core/platform/clock.hpp"
@@ -101,8 +102,9 @@ std::size_t threads_of(const AgentConfig& config) {
 Result<Learner> plain_learner(const Job& job, const std::string& name, BoardData& kept) {
   auto data = kept.load(job.data);
   if (!data) return data.error();
-  const std::string warning = holdout_warning(**data, job.evaluate.holdout.value_or(0));
-  if (!warning.empty()) log_warning("{}", warning);
+  for (const std::string& warning : {holdout_warning(**data, job.evaluate.holdout.value_or(0)),
+                                     normalisation_warning(job, **data)})
+    if (!warning.empty()) log_warning("{}", warning);
   return Learner::create(job, name, std::move(*data));
 }
 

@@ -56,7 +56,7 @@ bool ModelWatch::has_changed() const {
 
 Result<ServedModel> ModelWatch::load() {
   loaded_ = file_state(options_.model);
-  auto model = load_model(options_.model, options_.job, io_.files.read);
+  auto model = load_model(options_, io_);
   if (!model) return model.error();
   if (auto usable = check_options(options_, model->card); !usable) return usable.error();
   Predictor predictor(std::move(*model));

@@ -11,6 +11,7 @@
 #include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
+#include "core/predict/own_levels.hpp"
 
 namespace signet {
 namespace own_candidate_detail {
@@ -21,7 +22,9 @@ Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Job& j
   auto made = Learner::create(job, "", std::move(data));
   if (!made) return made.error();
   const auto learner = std::make_shared<Learner>(*std::move(made));
-  if (card.scales_on_boards) {
+  if (card.levels_on_boards) {
+    if (auto added = add_own_levels(*learner->data(), card); !added) return added.error();
+  } else if (card.scales_on_boards) {
     const DataSummary summary = learner->summary();
     const Normalisation shared = normalisation_of(card);
     if (auto fits =
@@ -36,6 +39,28 @@ Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Job& j
   }
   if (auto used = use_scales_of(card, job, *learner); !used) return used.error();
   return std::shared_ptr<const Trainer>(learner);
+}
+
+/// For a board that cannot train on its log, which then counts as normal throughout.
+Result<OwnCandidate> with_levels_of_whole_log(Candidate& candidate, const LoadSamples& load) {
+  Job unlabelled = candidate.job;
+  unlabelled.data = unlabelled_settings(candidate.card);
+  const auto log = load_samples(load, unlabelled);
+  ModelCard card = candidate.card;
+  if (const Status added = log ? add_own_levels(**log, card) : log.error(); !added)
+    return Error{ErrorKind::Mismatch, added.error().message, added.error().cause};
+  log_info("the model takes its levels from all {} of this board",
+           counted((*log)->size(), "sample"));
+  return OwnCandidate{own_model(std::move(card), std::move(candidate.parameters), log->get())};
+}
+
+Result<OwnCandidate> without_training_data(Candidate& candidate, const Error& why,
+                                           const LoadSamples& load) {
+  // A log of nothing but faults has no normal level.
+  if (candidate.card.levels_on_boards && why.cause != Cause::NoNormalClass)
+    return with_levels_of_whole_log(candidate, load);
+  if (candidate.card.scales_on_boards) return Error{ErrorKind::Mismatch, why.message, why.cause};
+  return OwnCandidate{own_model(candidate.card, std::move(candidate.parameters), nullptr)};
 }
 
 Status adapt_to_board(const Job& job, OwnCandidate& own, const Cancelled& cancelled) {
@@ -73,10 +98,8 @@ Result<OwnCandidate> own_candidate(Candidate& candidate, const LoadSamples& load
   const auto in_order = data ? in_order_of(card, job, *data) : data.error();
   if (!in_order) {
     log_info("the data of job '{}' cannot be used: {}", job.name, in_order.error().message);
-    if (candidate.card.scales_on_boards)
-      return Error{ErrorKind::Mismatch, in_order.error().message, in_order.error().cause};
-    OwnCandidate shared{own_model(std::move(card), std::move(candidate.parameters), nullptr)};
-    shared.data_error = in_order.error();
+    auto shared = without_training_data(candidate, in_order.error(), load);
+    if (shared) shared->data_error = in_order.error();
     return shared;
   }
   OwnCandidate own{own_model(std::move(card), std::move(candidate.parameters), (*in_order)->data()),

@@ -25,8 +25,9 @@ struct OwnCandidate {
 };
 
 /// Gives the candidate the board's normalisation and figures, and adapts it. Without usable data,
-/// it stays the shared model. Fails with Mismatch if it cannot be used without them, and with
-/// Unavailable if it was cancelled. Takes the parameters out of `candidate`.
+/// it stays the shared model, with the levels of the whole log if it needs some. Fails with
+/// Mismatch if it cannot be used without them, and with Unavailable if it was cancelled. Takes the
+/// parameters out of `candidate`.
 Result<OwnCandidate> own_candidate(Candidate& candidate, const LoadSamples& load,
                                    const Cancelled& cancelled);
 

@@ -1,4 +1,5 @@
 #include "cli/commands/commands.hpp"
+#include "cli/commands/logging_io.hpp"
 #include "cli/commands/shared_options.hpp"
 #include "cli/evaluation_text.hpp"
 #include "cli/outcome.hpp"
@@ -32,13 +33,16 @@ struct EvaluateCommand {
   PredictOptions alarms = {};  ///< the options for the threshold and the coverage
 };
 
-/// None if the model has no threshold.
-Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predictor& predictor) {
-  const PredictIo io{
-      machine_files(), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
+PredictOptions model_options(const EvaluateCommand& command) {
   PredictOptions options = command.alarms;
   options.model = command.model;
-  auto threshold = find_threshold(options, io, predictor);
+  options.job = command.job;
+  return options;
+}
+
+/// None if the model has no threshold.
+Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predictor& predictor) {
+  auto threshold = find_threshold(model_options(command), logging_io(), predictor);
   if (!threshold || !command.labels || (*threshold && predictor.card().data.format == "csv"))
     return threshold;
   return Error{ErrorKind::Mismatch, predictor.card().model.loss == LossKind::Reconstruction &&
@@ -97,7 +101,7 @@ ExitCode write_plot(const EvaluateCommand& command, const PlotInput& input) {
 }
 
 ExitCode run_evaluate(const EvaluateCommand& command) {
-  auto model = load_model(command.model, command.job, read_file);
+  auto model = load_model(model_options(command), logging_io());
   if (!model) return failed_with(ExitCode::Configuration, model.error());
   const std::optional<double> coverage = command.alarms.coverage;
   if (const Status usable =
@@ -164,12 +168,12 @@ void add_evaluate_command(CommandLine& line) {
   command.option("--coverage", threshold->coverage, "SHARE",
                  "Count how often the prediction interval contains the true value; SHARE is the "
                  "intended coverage, such as 0.9");
+  command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);
   command.heading("Anomalies");
   command.option("--labels", options->labels, "COLUMN",
                  "Column with 0 for a normal row and 1 for a fault; used to count detected faults");
   command.option("--false-alarms", threshold->false_alarms, "SHARE", kFalseAlarmsHelp);
   command.flag("--fixed-threshold", threshold->options.fixed_threshold, kFixedThresholdHelp);
-  command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);
   command.examples({"signet evaluate model.safetensors test.csv --plot result.svg",
                     "signet evaluate anomalies.pump.safetensors june.csv --labels fault"});
   command.on_parsed([options, threshold](std::string& errors) {

@@ -1,11 +1,11 @@
 #include "cli/commands/commands.hpp"
+#include "cli/commands/logging_io.hpp"
 #include "cli/commands/shared_options.hpp"
 #include "cli/outcome.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 #include "core/onnx/onnx.hpp"
-#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/alarms/threshold.hpp"
@@ -24,18 +24,19 @@ struct ExportCommand {
 };
 
 Status learn_normal_data(const std::string& path, TrainedModel& model) {
+  if (!model.card.data.normal_class.empty()) return {};  // load_model() has taken the levels
   if (model.card.model.loss != LossKind::Reconstruction)
-    return Error{ErrorKind::Mismatch, "--normal: needs a model that finds anomalies"};
-  const PredictIo io{
-      machine_files(), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
+    return Error{ErrorKind::Mismatch, "--normal: needs a model that finds anomalies or faults"};
   Predictor predictor(std::move(model));
-  Status learned = learn_normal(path, io, predictor);
+  Status learned = learn_normal(path, logging_io(), predictor);
   model = std::move(predictor).release();
   return learned;
 }
 
 ExitCode run_export(const ExportCommand& command) {
-  auto model = load_model(command.model, command.job, read_file);
+  auto model = load_model(
+      {.model = command.model, .job = command.job, .normal = command.normal, .false_alarms = {}},
+      logging_io());
   if (!model) return failed_with(ExitCode::Configuration, model.error());
   if (!model->card.adapted_from.empty())
     log_info(

@@ -14,6 +14,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"
+#include "core/job/board_figures.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
@@ -71,6 +72,8 @@ Result<Dataset> load_training(const Job& job, const BoardPath& board, bool descr
     log_info("{}{} samples", who, data->size());
   }
   for (const std::string& line : reservations(data->notes())) log_warning("{}{}", who, line);
+  if (const std::string doubt = normalisation_warning(job, *data); !doubt.empty())
+    log_warning("{}{}", who, doubt);
   return data;
 }
 
@@ -219,6 +222,8 @@ Result<SimulationData> load_simulation_data(const SimulateCommand& command, cons
         return data;
       });
   if (!test) return test.error();
+  if (const std::string doubt = test_data_warning(job); *test && !doubt.empty())
+    log_warning("{}", doubt);
   return SimulationData{*std::move(boards), *std::move(test), paths};
 }
 

@@ -149,7 +149,7 @@ class Exporter {
     const bool takes_best =
         trace_.best && trace_.quality.is_earlier && trace_.outcome == ModelOutcome::Useful;
     ModelCard card = card_of(takes_best ? *trace_.best : final_);
-    card.scales_on_boards = card.shared_layers_only = false;
+    card.scales_on_boards = card.levels_on_boards = card.shared_layers_only = false;
     add_data(boards_[i].normalisation, card);
     const ModelFiles files(board_path(path_, boards_[i].name), {.onnx = onnx_});
     list(files, onnx_);

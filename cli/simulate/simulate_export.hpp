@@ -25,7 +25,7 @@ Status check_export(const std::string& path, const Job& job);
 /// NAME.safetensors, or NAME.onnx for both files. Ranges of inputs and the errors of normal samples
 /// are those of all boards' data.
 ///
-/// With data.normalise = "board" or local layers, NAME.safetensors has only what the boards share,
+/// With normalises_on_boards() or local layers, NAME.safetensors has only what the boards share,
 /// and each board's complete model is NAME.BOARD.safetensors. With training.adapt, that file is the
 /// board's adapted copy, or the shared model if the board keeps it.
 ///

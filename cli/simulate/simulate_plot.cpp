@@ -10,6 +10,7 @@
 #include "cli/plot/plot.hpp"
 #include "core/base/text.hpp"
 #include "core/input/rotated_logs.hpp"
+#include "core/job/board_figures.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
@@ -29,10 +30,7 @@ class Plotter {
   Status add_test(Dataset test) {
     const Normalisation& run = model_.normalisation;
     if (auto aligned = test.align(run); !aligned) return aligned;
-    const Normalisation scales =
-        job_.normalise == Normalise::Board
-            ? own_normalisation(test.summarise(normalised_count(job_)), run)
-            : run;
+    const Normalisation scales = normalisation_for(job_, test, run);
     Predictor predictor(finished_model(card_with(scales), model_.parameters, &test));
     const auto evaluation = evaluate(predictor, test);
     if (!evaluation) return evaluation.error();

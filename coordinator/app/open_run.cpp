@@ -17,6 +17,7 @@
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
 #include "core/input/sizes.hpp"
+#include "core/job/board_figures.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/job/short_run.hpp"
 #include "core/platform/clock.hpp"
@@ -49,11 +50,21 @@ Result<std::optional<Evaluator>> load_evaluator(const Job& job, const std::strin
 }
 
 Status explain_board_scales(const Run& run) {
+  const bool has_levels = run.job.normalise == Normalise::Level;
   if (exports_onnx(run.config))
     return Error{ErrorKind::Mismatch,
-                 "the coordinator cannot export .onnx, because only the boards have a complete "
-                 "model when data.normalise = \"board\"; export .safetensors instead, and set "
-                 "model.onnx = \"yes\" in an agent's configuration"};
+                 std::string("the coordinator cannot export .onnx, because only the boards have a "
+                             "complete model when data.normalise = ") +
+                     (has_levels ? "\"level\"" : "\"board\"") +
+                     "; export .safetensors instead, and set model.onnx = \"yes\" in an agent's "
+                     "configuration"};
+  if (has_levels) {
+    log_info(
+        "each board subtracts its own level and stores its own complete model; to predict with the "
+        "coordinator's model file, give a machine's normal log with --normal FILE");
+    if (run.evaluator) log_warning("{}", test_data_warning(run.job));
+    return {};
+  }
   log_info(
       "each board normalises its data with its own statistics and stores its own complete model; "
       "the coordinator's model file has no normalisation, so it can only be used as a starting "
@@ -385,7 +396,7 @@ std::optional<Failure> prepare_run(Run& run) {
         "file has only the shared layers, so it can only be used as a starting model "
         "(model.start)");
   }
-  if (run.job.normalise == Normalise::Board)
+  if (normalises_on_boards(run.job))
     if (const auto possible = explain_board_scales(run); !possible)
       return Failure{ExitCode::Configuration, possible.error()};
   if (!run.evaluator && run.job.privacy.enabled())

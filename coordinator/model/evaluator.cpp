@@ -5,8 +5,10 @@
 #include <vector>
 
 #include "core/base/check.hpp"
+#include "core/base/error.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/trivial_answer.hpp"
+#include "core/job/board_figures.hpp"
 
 namespace signet {
 
@@ -17,11 +19,12 @@ Result<Evaluator> Evaluator::create(const ModelSpec& spec, Dataset test) {
 }
 
 Result<Evaluator> Evaluator::create(const Job& job, Dataset test) {
+  if (auto fits = check_for_normalisation(job, test); !fits)
+    return with_prefix("test data: ", fits.error());
   auto evaluator = create(job.model, std::move(test));
   if (!evaluator) return evaluator;
   evaluator->class_names_ = job.data.class_names;
-  if (job.normalise == Normalise::Board)
-    evaluator->own_figures_ = evaluator->test_.summarise(normalised_count(job));
+  if (normalises_on_boards(job)) evaluator->own_figures_ = summary_for(job, evaluator->test_);
   return evaluator;
 }
 

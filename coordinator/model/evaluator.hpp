@@ -28,7 +28,7 @@ class Evaluator {
 
   /// Fails like Network::create().
   static Result<Evaluator> create(const ModelSpec& spec, Dataset test);
-  /// With data.normalise = "board", the test data count as one more board.
+  /// If normalises_on_boards(), the test data count as one more board.
   static Result<Evaluator> create(const Job& job, Dataset test);
 
   const Dataset& data() const { return test_; }

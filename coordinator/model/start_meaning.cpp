@@ -17,9 +17,30 @@ std::vector<std::string> names_or_numbers(std::vector<std::string> names, std::s
   return names;
 }
 
+/// The value of data.normalise with which each board has its own normalisation; "" for the others.
+std::string own_normalisation_word(bool scales_on_boards, bool has_levels) {
+  if (!scales_on_boards) return "";
+  return has_levels ? "level" : "board";
+}
+
 bool can_keep_scales(const Job& job, const ModelCard& card) {
+  if (job.normalise == Normalise::Level) return card.levels_on_boards;
   return job.normalise != Normalise::None && job.normalise != Normalise::Board &&
          !card.scales_on_boards;
+}
+
+void compare_own_normalisations(const Job& job, const ModelCard& card,
+                                std::vector<std::string>& warnings) {
+  const std::string of_file = own_normalisation_word(card.scales_on_boards, card.levels_on_boards);
+  const std::string of_job =
+      own_normalisation_word(normalises_on_boards(job), job.normalise == Normalise::Level);
+  if (of_file == of_job) return;
+  warnings.push_back(
+      (of_file.empty()
+           ? "this job uses data.normalise = \"" + of_job + "\", but the starting model does not"
+           : "the starting model uses data.normalise = \"" + of_file +
+                 "\", but this job does not") +
+      "; the inputs are scaled differently, so the model will perform worse in the first rounds");
 }
 
 bool has_same_features(MediaSpec own, const MediaSpec& of_file) {
@@ -49,13 +70,8 @@ void match_inputs(const Job& job, const ModelCard& card, StartTerms& terms,
   terms.of_file.mean = scales.mean;
   terms.of_file.deviation = scales.deviation;
   terms.keeps_scales = can_keep_scales(job, card);
-  if (card.scales_on_boards != (job.normalise == Normalise::Board))
-    warnings.emplace_back(
-        std::string(
-            card.scales_on_boards
-                ? "the starting model uses data.normalise = \"board\", but this job does not"
-                : "this job uses data.normalise = \"board\", but the starting model does not") +
-        "; the inputs are scaled differently, so the model will perform worse in the first rounds");
+  terms.has_levels = job.normalise == Normalise::Level;
+  compare_own_normalisations(job, card, warnings);
   if (job.normalise == Normalise::None && !card.normalisation.mean.empty())
     warnings.emplace_back(
         "the starting model needs normalised inputs, but data.normalise is \"none\"; remove that "

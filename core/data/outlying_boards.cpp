@@ -62,10 +62,23 @@ std::optional<std::pair<OutlyingEntry::Kind, double>> difference(const Moments& 
   return std::nullopt;
 }
 
+/// The same for OddData::OtherUnits.
+std::optional<std::pair<OutlyingEntry::Kind, double>> other_unit(const Moments& one,
+                                                                 const Usual& usual) {
+  using Kind = OutlyingEntry::Kind;
+  if (one.size() > kFactorMax * usual.largest) return {{Kind::Larger, one.size() / usual.largest}};
+  const bool rests = std::abs(one.mean) <= 2 * one.deviation;
+  if (!rests && !usual.around_zero && one.size() * kFactorMax < usual.smallest)
+    return {{Kind::Smaller, usual.smallest / one.size()}};
+  return std::nullopt;
+}
+
 /// Begins with the half of the boards that is nearest to their median, and adds the others in the
 /// order of their distance, so that a row of ever larger sites stays together.
-void compare(std::vector<Moments> boards, OutlyingEntry place, bool many_entries,
+void compare(std::vector<Moments> boards, OutlyingEntry place, bool many_entries, OddData odd,
              std::vector<OutlyingEntry>& found) {
+  if (odd == OddData::OtherUnits)
+    std::erase_if(boards, [](const Moments& one) { return one.deviation == 0; });
   if (boards.size() < 2) return;
   std::ranges::stable_sort(boards, {}, &Moments::mean);
   const std::size_t half = (boards.size() + 1) / 2;
@@ -78,7 +91,8 @@ void compare(std::vector<Moments> boards, OutlyingEntry place, bool many_entries
   if (2 * usual.varying < half || (many_entries && usual.around_zero)) return;
   const std::size_t before = found.size();
   for (const Moments& one : std::span(boards).subspan(half)) {
-    const auto differs = difference(one, usual);
+    const auto differs =
+        odd == OddData::OtherUnits ? other_unit(one, usual) : difference(one, usual);
     if (!differs) {
       usual.add(one);
       continue;
@@ -107,7 +121,7 @@ std::vector<Moments> moments_of(std::span<const DataSummary> boards, std::size_t
 
 }  // namespace outlying_detail
 
-std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards) {
+std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards, OddData odd) {
   using outlying_detail::compare;
   using outlying_detail::kFewEntries;
   using outlying_detail::moments_of;
@@ -117,7 +131,7 @@ std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards) {
     const std::size_t entries = (target ? boards[0].target_mean : boards[0].mean).size();
     for (std::size_t entry = 0; entry < entries; ++entry)
       compare(moments_of(boards, entry, target), {.entry = entry, .target = target},
-              entries > kFewEntries, found);
+              entries > kFewEntries, odd, found);
   }
   return found;
 }

@@ -26,10 +26,19 @@ struct OutlyingEntry {
   bool outvoted = false;
 };
 
+/// What makes a board's data odd.
+enum class OddData : std::uint8_t {
+  FarValues,
+  /// Boards that subtract their own levels may be anywhere, stand still or rest. Only another unit
+  /// spoils their shared scale.
+  OtherUnits,
+};
+
 /// Compares each entry among the boards that have its moments; docs/rules.md has the rule. The
 /// summaries must have the same entries in the same order. Each board counts once, whatever its
 /// number of samples. The result is ordered by entries, with targets last.
-std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards);
+std::vector<OutlyingEntry> find_outlying(std::span<const DataSummary> boards,
+                                         OddData odd = OddData::FarValues);
 
 /// Removes the moments of outvoted entries, so that pool() ignores them. If a minority of the
 /// boards has such entries, their other moments go as well, unless no other board varies there.

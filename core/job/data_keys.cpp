@@ -70,7 +70,9 @@ void add_normalise(Keys& keys) {
            "How to standardise the inputs. \"all\": all values share one mean and "
            "standard deviation. \"feature\": each feature has its own. Both use the "
            "data of all boards. \"board\": each board standardises inputs and "
-           "targets with its own statistics. \"whiten\": also shrinks the strongest directions of "
+           "targets with its own statistics. \"level\": each board subtracts its own normal level, "
+           "and the scale is shared (docs/faults.md). \"whiten\": also shrinks the strongest "
+           "directions of "
            "the inputs, which saves rounds (docs/learning.md). \"none\": no standardisation.",
        .example = "\"feature\"",
        .default_text = "\"feature\" for csv and npy data if model.input has one dimension or if "
@@ -80,6 +82,7 @@ void add_normalise(Keys& keys) {
        {"all", Normalise::All},
        {"feature", Normalise::Feature},
        {"board", Normalise::Board},
+       {"level", Normalise::Level},
        {"whiten", Normalise::Whiten}},
       [](auto& job) -> auto& { return job.normalise; });
 }

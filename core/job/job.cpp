@@ -350,6 +350,7 @@ std::size_t columns_count(const Job& job) {
 }
 
 std::size_t normalised_count(const Job& job) {
+  if (job.normalise == Normalise::Level) return columns_count(job);
   const Normalise kind =
       job.normalise == Normalise::Board ? job_detail::usual_normalisation(job) : job.normalise;
   if (kind == Normalise::None) return 0;

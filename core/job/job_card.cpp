@@ -27,7 +27,8 @@ void add_data(const Normalisation& scales, ModelCard& card) {
   const std::size_t rows = own ? card.data.series.rows : 1;
   card.normalisation = {for_windows(scales.mean, rows), for_windows(scales.deviation, rows)};
   card.target_normalisation = {scales.target_mean, scales.target_deviation};
-  if (card.scales_on_boards) card.normalisation = card.target_normalisation = {};
+  if (card.scales_on_boards && !card.levels_on_boards)
+    card.normalisation = card.target_normalisation = {};
   card.feature_names = scales.columns;
   card.class_names = card.data.class_names;
   if (!card.data.gathers_classes) return;

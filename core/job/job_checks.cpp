@@ -8,6 +8,7 @@
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/anomaly/running.hpp"
+#include "core/data/levels.hpp"
 #include "core/data/settings/keys.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/data/whitening.hpp"
@@ -318,7 +319,32 @@ void check_whitening(const Job& job, Rules& rules) {
              "remove the key");
 }
 
+void check_faults(const Job& job, Rules& rules) {
+  const DataSpec& data = job.data;
+  const bool has_levels = job.normalise == Normalise::Level;
+  rules.need(!has_levels || !data.normal_class.empty(), {"data.normalise", "data.normal_class"},
+             "is \"level\", which is taken from the normal samples: name their class in "
+             "data.normal_class");
+  rules.need(
+      !has_levels || (!has_local_layers(job.model) && columns_count(job) <= kOwnStatisticsMax),
+      {"data.normalise", "model.layers", "model.input"},
+      "is \"level\", which is not for local layers, or more than " +
+          std::to_string(kOwnStatisticsMax) + " inputs: remove the key");
+  if (data.normal_class.empty()) return;
+  rules.need(job.model.loss == LossKind::SoftmaxCrossEntropy && external_parameters(job.model) == 0,
+             {"data.normal_class", "model.loss"},
+             "is given, but only a classifier of model.layers has a normal class: remove the key");
+  const auto label = label_named(data.normal_class, data.class_names);
+  const bool is_class = label && static_cast<std::size_t>(*label) < data.classes;
+  rules.need(data.gathers_classes || data.classes == 0 || is_class,
+             {"data.normal_class", "data.classes"},
+             "is " + quoted_text(data.normal_class) +
+                 ", which is not among data.classes: correct the name, or set data.classes = "
+                 "\"gather\"");
+}
+
 void check_model(const Job& job, Rules& rules) {
+  check_faults(job, rules);
   if (job.normalise == Normalise::Whiten) check_whitening(job, rules);
   const auto& layers = job.model.layers;
   const bool has_some = std::ranges::any_of(layers, has_parameters, &LayerSpec::kind);

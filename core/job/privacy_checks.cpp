@@ -104,9 +104,12 @@ void check_other_uses(const Job& job, Conflicts& conflicts) {
                    "boards would send evaluation results without noise",
                    "remove the key. To evaluate the model, give the coordinator test data or run "
                    "`signet evaluate` on a board");
-  conflicts.refuse(job.normalise == Normalise::Board || job.normalise == Normalise::Whiten,
+  conflicts.refuse(normalises_on_boards(job) || job.normalise == Normalise::Whiten,
                    "data.normalise", "one sample would affect how all other samples are normalised",
                    "remove the key");
+  conflicts.refuse(takes_labels_from_periods(job.data), "data.normal_class",
+                   "one line of a table of periods labels many samples",
+                   "put the labels into a column, and name it in data.label");
   conflicts.refuse(!job.data.table.logarithms.empty(), "data.features",
                    "privacy.ranges cannot scale logarithms", "list the columns by their names");
   conflicts.refuse(job.data.outliers == OutlierRule::Replace, "data.outliers",

@@ -4,7 +4,8 @@ add_library(signet::quality ALIAS signet_quality)
 target_link_libraries(signet_quality PUBLIC signet::core_model signet::data PRIVATE signet::config signet::warnings)
 
 add_library(signet_predict STATIC
-  answer_stream.cpp data_figures.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp trained_inputs.cpp
+  answer_stream.cpp data_figures.cpp own_levels.cpp predict.cpp predict_options.cpp prediction_text.cpp predictor.cpp
+  trained_inputs.cpp
   alarms/alarms.cpp alarms/board_baseline.cpp alarms/episodes.cpp alarms/normal_errors.cpp alarms/threshold.cpp
   evaluation/alarm_counts.cpp evaluation/evaluation.cpp evaluation/past_forecasts.cpp evaluation/trained_part.cpp
   evaluation/worst_part.cpp

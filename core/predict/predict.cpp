@@ -17,6 +17,7 @@
 #include "core/predict/forecasts/lacking_known.hpp"
 #include "core/predict/intervals/held_out_errors.hpp"
 #include "core/predict/intervals/intervals.hpp"
+#include "core/predict/own_levels.hpp"
 #include "core/predict/prediction_text.hpp"
 #include "core/predict/recent_samples.hpp"
 #include "core/predict/trained_inputs.hpp"
@@ -222,6 +223,25 @@ class Run final : public SampleSink {
 
 }  // namespace predict_detail
 
+Result<TrainedModel> load_model(const PredictOptions& options, const PredictIo& io) {
+  if (!options.normal) return load_model(options.model, options.job, io.files.read);
+  const auto bytes = io.files.read(options.model);
+  if (!bytes) return bytes.error();
+  auto shared = read_shared_model(*bytes);
+  if (shared && shared->card.levels_on_boards) {
+    const Status learned = learn_levels(*options.normal, io.files, io.warn, shared->card);
+    if (!learned) return with_prefix("--normal: ", learned.error());
+    return shared;
+  }
+  if (shared && !shared->card.data.normal_class.empty())
+    return error_in({options.model}, ErrorKind::Mismatch, "has its normalisation already",
+                    "leave out --normal, or give the coordinator's file of a job with "
+                    "data.normalise = \"level\"");
+  return load_model(options.model, options.job, [&](const std::string& path) {
+    return path == options.model ? bytes : io.files.read(path);
+  });
+}
+
 Result<TrainedModel> load_model(const std::string& path, const std::optional<std::string>& job,
                                 const ReadFile& read_file) {
   std::optional<ModelCard> known;
@@ -250,7 +270,7 @@ Status check_options(const PredictOptions& options, const ModelCard& card) {
 }
 
 ExitCode predict(const PredictOptions& options, const PredictIo& io) {
-  auto model = load_model(options.model, options.job, io.files.read);
+  auto model = load_model(options, io);
   if (const Status usable = model ? check_options(options, model->card) : model.error(); !usable) {
     io.fail(usable.error().message);
     return ExitCode::Configuration;

@@ -20,7 +20,7 @@ struct PredictOptions {
   std::string model, data = "-";         ///< files; "-" is the standard input
   std::vector<std::string> others = {};  ///< more files, folders or patterns than `data`
   std::optional<std::string> job;     ///< job file, for a model without a description of its layers
-  std::optional<std::string> normal;  ///< normal data, to compute the threshold
+  std::optional<std::string> normal;  ///< normal data, for the threshold or the levels
   std::optional<double> false_alarms;  ///< accepted share of normal samples, in (0, 1)
   bool json = false, all_probabilities = false;
   bool fixed_threshold = false;           ///< it does not follow the recent scores
@@ -44,6 +44,9 @@ struct PredictIo {
 /// Reads a model file and, if it is given, its job file. Errors name the file.
 Result<TrainedModel> load_model(const std::string& path, const std::optional<std::string>& job,
                                 const ReadFile& read_file);
+/// The same for the files of `options`. A model that lacks a machine's levels takes them from
+/// `options.normal`, and then also fails like learn_levels().
+Result<TrainedModel> load_model(const PredictOptions& options, const PredictIo& io);
 
 /// Fails if the model cannot follow `coverage` or `known`. Errors name its file.
 Status check_options(const PredictOptions& options, const ModelCard& card);

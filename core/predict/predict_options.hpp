@@ -15,7 +15,8 @@ inline constexpr const char* kFalseAlarmsHelp =
 inline constexpr const char* kFixedThresholdHelp =
     "Keep the anomaly threshold fixed instead of adapting it to recent scores";
 inline constexpr const char* kNormalHelp =
-    "Calibrate the anomaly scores and threshold on this file of normal data";
+    "File of normal data, which calibrates an anomaly model, or gives the coordinator's model of a "
+    "job for faults its levels";
 
 inline constexpr const char* kCoverageHelp =
     "Add prediction intervals that contain this share of the true values, such as 80%";

@@ -40,6 +40,8 @@ std::string text_for_agents(Job job) {
 }
 
 std::string setting_unknown_to(std::uint16_t job_version, const Job& job) {
+  if (job_version < kFaultsSince && job.normalise == Normalise::Level)
+    return "data.normalise = \"level\"";
   if (job_version < 4 && job.model.loss == LossKind::MeanAbsoluteError)
     return "model.loss = \"mean_absolute_error\"";
   if (job_version < 4 &&

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/round/admission/data_terms.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
@@ -58,6 +59,12 @@ std::string outlying_text(const Job& job, const DataSummary& data,
   if (entries.size() > kNamed)
     text += ", and " + std::to_string(entries.size() - kNamed) + " more differ";
   return text;
+}
+
+std::string remedy_for_correct_values(const Job& job) {
+  return job.data.normal_class.empty() ? "If the values are correct, set data.normalise = \"board\""
+                                       : "If the values are correct, leave that column out of the "
+                                         "job, or give this machine a job of its own";
 }
 
 /// Numbers of samples of each class, in a common order. Empty if an agent did not send them.
@@ -131,7 +138,7 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
     members.push_back(member);
     parts.push_back(member->data);
   }
-  const std::vector<OutlyingEntry> outlying = find_outlying(parts);
+  const std::vector<OutlyingEntry> outlying = find_outlying(parts, odd_data_of(job));
   leave_out(outlying, parts);
   std::map<std::size_t, std::vector<OutlyingEntry>> by_board;
   for (const OutlyingEntry& one : outlying) by_board[one.board].push_back(one);
@@ -146,8 +153,8 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
                          (left_out ? "; these values are left out of the normalisation statistics"
                                    : "; half of the boards differ from the other half, so the "
                                      "normalisation may be wrong for all boards") +
-                         ". Check the sensor and the unit of measurement, then begin a new run. "
-                         "If the values are correct, set data.normalise = \"board\""});
+                         ". Check the sensor and the unit of measurement, then begin a new run. " +
+                         remedy_for_correct_values(job)});
   }
   return parts;
 }

@@ -6,6 +6,7 @@
 #include "core/base/check.hpp"
 #include "core/base/text.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/levels.hpp"
 #include "core/data/names.hpp"
 #include "core/data/whitening.hpp"
 #include "core/input/row_intervals.hpp"
@@ -92,12 +93,17 @@ Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms) 
   return ordered;
 }
 
+OddData odd_data_of(const Job& job) {
+  return job.normalise == Normalise::Level ? OddData::OtherUnits : OddData::FarValues;
+}
+
 DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job) {
   DataSummary all;
   for (const DataSummary& part : parts) all.samples += part.samples;
   if (job.privacy.enabled()) return all;
   auto pooled = pool(parts);
   SIGNET_CHECK(pooled, "every ready agent has samples and the same number of entries");
+  if (job.normalise == Normalise::Level) use_spread_within(parts, *pooled);
   return *std::move(pooled);
 }
 

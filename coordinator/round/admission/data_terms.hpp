@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "core/data/outlying_boards.hpp"
 #include "core/data/summary.hpp"
 #include "core/job/job.hpp"
 
@@ -35,7 +36,11 @@ DataTerms data_terms(const Job& job, const std::optional<Normalisation>& begun_w
 /// after the agent's name, and states its data and the requirements.
 Result<DataSummary> fit_to_run(const DataSummary& data, const DataTerms& terms);
 
+/// Which differences between boards spoil the normalisation of this job.
+OddData odd_data_of(const Job& job);
+
 /// The pooled summary of all agents that a run begins with, in the common order of fit_to_run().
+/// In a job with levels, its variances are those within boards.
 DataSummary pool_for_run(std::span<const DataSummary> parts, const Job& job);
 
 /// The normalisation of a run that begins with this pooled summary. It includes classes that only

@@ -88,7 +88,7 @@ void keep_inputs(const StartTerms& start, Normalisation& run, std::vector<Note>&
   if (!start.keeps_scales) return;
   const Normalisation of_data = run;
   keep_scales(known, file.mean, file.deviation, run.mean, run.deviation);
-  if (const auto far = far_input(of_data, run)) {
+  if (const auto far = far_input(of_data, run); far && !start.has_levels) {
     const bool named = run.columns.size() == run.mean.size();
     notes.push_back({NoteLevel::Warning,
                      "the values" + (named ? " of " + names_text({run.columns[*far]}) : "") +
@@ -140,6 +140,7 @@ std::vector<std::size_t> order_like(const std::vector<std::string>& earlier,
 std::string moved_scale(const StartTerms& start, Normalisation of_data) {
   const Normalisation& file = start.of_file;
   keep_column_order(file.columns, of_data);
+  if (start.has_levels && file.mean.size() == of_data.mean.size()) of_data.mean = file.mean;
   if (start.keeps_scales && file.mean.size() == of_data.mean.size())
     for (std::size_t i = 0; i < file.mean.size(); ++i)
       if (has_moved(scale_at(file.mean, file.deviation, i),

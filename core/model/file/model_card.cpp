@@ -236,7 +236,8 @@ void read_numbers(CardReader& reader, ModelCard& card) {
   card.run = reader.text("run");
   card.adapted_from = reader.text("adapted_from");
   card.shared_layers_only = reader.has_word("trained", kSharedLayers);
-  card.scales_on_boards = reader.has_word("normalise", "board");
+  card.levels_on_boards = reader.text("normalise") == "level";
+  card.scales_on_boards = card.levels_on_boards || reader.has_word("normalise", "board");
   const Json epsilon = reader.json("privacy_epsilon"), delta = reader.json("privacy_delta");
   if (epsilon.is_number() && delta.is_number())
     card.privacy = {epsilon.get<double>(), delta.get<double>()};
@@ -327,6 +328,7 @@ int version_of_answers(const ModelCard& card) {
 void check_card(CardReader& reader, const ModelCard& card) {
   const std::size_t inputs = card.inputs_count(), outputs = card.model.outputs;
   check_length(reader, "mean", card.normalisation.mean.size(), {0, 1, inputs});
+  if (card.levels_on_boards) check_length(reader, "mean", card.normalisation.mean.size(), {inputs});
   check_length(reader, "deviation", card.normalisation.deviation.size(),
                {card.normalisation.mean.size()});
   check_length(reader, "target_mean", card.target_normalisation.mean.size(), {0, 1, outputs});
@@ -393,7 +395,8 @@ Metadata to_metadata(const ModelCard& card) {
   if (!card.run.empty()) metadata.emplace_back("run", card.run);
   if (!card.adapted_from.empty()) metadata.emplace_back("adapted_from", card.adapted_from);
   if (card.shared_layers_only) metadata.emplace_back("trained", kSharedLayers);
-  if (card.scales_on_boards) metadata.emplace_back("normalise", "board");
+  if (card.scales_on_boards)
+    metadata.emplace_back("normalise", card.levels_on_boards ? "level" : "board");
   if (card.privacy) {
     metadata.emplace_back("privacy_epsilon", print_json(Json(card.privacy->epsilon)));
     metadata.emplace_back("privacy_delta", print_json(Json(card.privacy->delta)));

@@ -79,6 +79,11 @@ Result<TrainedModel> read_model_file(ByteView file, const ModelCard* known) {
   if (!metadata) return metadata.error();
   auto card = card_from_metadata(*metadata, known);
   if (!card) return card.error();
+  if (card->levels_on_boards)
+    return Error{ErrorKind::Mismatch,
+                 "the file lacks the normal level of a machine, because each board computes its "
+                 "own (data.normalise = \"level\"); use the model that the board stores, or give "
+                 "a log of the healthy machine with --normal FILE"};
   if (card->scales_on_boards)
     return Error{ErrorKind::Mismatch,
                  "the file has no normalisation values, because each board computes its own "
