@@ -47,6 +47,13 @@ struct DoctorOptions {
   bool operator==(const DoctorOptions&) const = default;
 };
 
+/// Command line of `signet-agent label`.
+struct LabelOptions {
+  std::vector<std::string> period = {};  ///< FROM, TO and CLASS; empty: the periods are listed
+  std::optional<std::string> config_file = {}, job = {}, data_path = {};
+  std::optional<std::string> group = {};  ///< VALUE, or COLUMN=VALUE
+};
+
 /// Command line of `signet-agent allow`.
 struct AllowOptions {
   std::string path;
@@ -84,7 +91,7 @@ inline constexpr std::string_view kBrokerAddressRule =
 /// The parsed command line of an agent.
 using AgentCommand =
     std::variant<AgentOptions, JoinOptions, DoctorOptions, AllowOptions, BenchOptions,
-                 PredictOptions, FollowOptions, RecordOptions, ExitNow>;
+                 PredictOptions, FollowOptions, RecordOptions, LabelOptions, ExitNow>;
 
 /// Parses the arguments, without the program's name. Help, version and sample-config end with code
 /// Done. Unknown words, missing values and invalid values end with Usage.

@@ -21,7 +21,8 @@ class Retention {
       : rules_(rules), spec_(std::move(spec)), machine_(std::move(machine)) {}
 
   /// Removes the files without rows that data.keep selects, orders the others by age, and sets the
-  /// limits of `selection`. Fails with Missing if no file is left. `options` are for
+  /// limits of `selection`. A job that takes its labels from periods also keeps their files. Fails
+  /// with Missing if no recent file is left, or like LogPeriods. `options` are for
   /// counting the samples of files; their storage must outlive this object.
   Status select(std::vector<Source>& files, RowSelection& selection, const ReadOptions& options);
 
@@ -44,6 +45,8 @@ class Retention {
     FileStamp stamp;
     std::size_t by_name = 0;  ///< position in the order of the names
     bool selected = false;
+    bool is_marked = false;  ///< it is read for the sake of a labelled period
+    std::vector<std::string> period_tables = {};
   };
   struct Surveyed {
     FileStamp stamp;
@@ -53,6 +56,10 @@ class Retention {
   const Result<FileSurvey>& survey_of(const File& file);
   std::uint64_t samples_of(const File& file);
   void select_newest();
+  Status select_marked(const std::vector<Source>& files);
+  bool has_marked_rows(const File& file, const LogPeriods& periods, const Source& source);
+  void add_doubts_of_periods(const std::map<std::string, std::string>& other_jobs,
+                             std::map<std::string, std::string>& doubts);
   std::string doubt_of_contents(const File& file, const std::vector<std::string>& columns);
   void add_doubts_of_job(const std::string& job, const std::string& path,
                          std::map<std::string, std::string>& doubts) const;

@@ -12,6 +12,8 @@
 
 namespace signet {
 
+struct Alarm;  // core/predict/alarms/alarm_list.hpp
+
 /// Format of the predictions.
 struct PredictionFormat {
   bool json = false;                ///< one JSON object per line instead of CSV with a header
@@ -41,6 +43,10 @@ std::string prediction_header(const ModelCard& card, const PredictionFormat& for
 std::string prediction_lines(const ModelCard& card, const PredictionFormat& format,
                              const Predictions& predictions,
                              std::span<const SamplePlace> ends = {});
+
+/// The header line and the other lines of `predict --alarms`.
+std::string alarm_header(const ModelCard& card, const PredictionFormat& format);
+std::string alarm_line(const ModelCard& card, const PredictionFormat& format, const Alarm& alarm);
 
 /// Home Assistant stores the attributes of a sensor only up to this size.
 inline constexpr std::size_t kAttributeBytesMax = 16'384;

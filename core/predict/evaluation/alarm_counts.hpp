@@ -4,6 +4,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/predict/answer_stream.hpp"
 
@@ -17,6 +18,7 @@ struct AlarmCounts {
   std::uint64_t alarms = 0;
   std::uint64_t false_alarms = 0;  ///< whose anomalies are normal samples, and none a fault
   std::uint64_t events = 0, events_found = 0;  ///< and those with an anomaly
+  std::vector<std::string> remarks = {};       ///< about a table of periods
 };
 
 /// One sample of count_alarms().
@@ -30,8 +32,9 @@ struct JudgedSample {
 using JudgedSampleVisitor = std::function<void(const JudgedSample&)>;
 
 /// Predicts the tables like the command `predict`. The column `labels` has 0 for a normal
-/// row and another number for a fault. Fails like stream_samples(), and with Mismatch or Malformed
-/// if the column is an input of the model, or has words or no labels.
+/// row and another number for a fault; `labels` may also be the path of a table of periods. Fails
+/// like stream_samples() and LogPeriods, and with Mismatch or Malformed if the column is an input
+/// of the model, or has words or no labels.
 Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& options,
                                  const Sources& sources, const std::optional<std::string>& labels,
                                  const DataFiles& files, const JudgedSampleVisitor& visit = {});
