@@ -98,6 +98,12 @@ TEST_CASE("a classifier may make two further mistakes", "[agent][decision]") {
   CHECK(decision_on(wrong(9), wrong(4)) == Decision::DeclineWorse);
 }
 
+TEST_CASE("a board forgives five further mistakes in a thousand", "[agent][decision]") {
+  const auto wrong = [](double count) { return Mistakes{.classes = {{10'000, count}}}; };
+  CHECK(decision_on(wrong(52), wrong(0)) == Decision::Take);
+  CHECK(decision_on(wrong(53), wrong(0)) == Decision::DeclineWorse);
+}
+
 TEST_CASE("with balanced classes, each mistake has the weight of its class", "[agent][decision]") {
   const ModelCard card = card_of(LossKind::SoftmaxCrossEntropy);
   // The model answers 1 if v exceeds u. Of 5 samples of class 1, it misses `missed`.

@@ -47,6 +47,23 @@ TEST_CASE("a board with another unit or a stuck sensor does not change the norma
   }
 }
 
+TEST_CASE("with levels, only another unit is odd", "[core][data]") {
+  const auto odd_boards = [](const Figures& figures) {
+    std::vector<std::size_t> boards;
+    for (const OutlyingEntry& one : find_outlying(boards_with(figures), OddData::OtherUnits))
+      boards.push_back(one.board);
+    return boards;
+  };
+  CHECK(odd_boards({{19, 3}, {293, 3}, {21, 3}}).empty());
+  CHECK(odd_boards({{19, 3}, {65535, 0}, {21, 3}}).empty());
+  CHECK(odd_boards({{19, 0.1}, {0.16, 0.12}, {21, 0.1}}).empty());  // never runs
+  CHECK(odd_boards({{19, 0.01}, {10, 10}, {21, 0.01}}).empty());
+  const std::vector<std::size_t> second{1};
+  CHECK(odd_boards({{19, 1}, {2000, 100}, {21, 1}}) == second);
+  CHECK(odd_boards({{6, 9}, {2000, 100}, {8, 10}}) == second);  // the others often rest
+  CHECK(odd_boards({{1900, 100}, {20, 1}, {2100, 100}}) == second);
+}
+
 TEST_CASE("honest boards may differ much", "[core][data]") {
   const std::vector<Figures> fleets{
       {{1, 0.17}, {1.1, 0.2}, {1.2, 0.2}, {30, 5}},           // a large site
