@@ -32,6 +32,10 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet signet-agent signet-coordinator)
       need_packages build dev paper digits shuttle
       ;;
+    fleets)
+      preset=dev
+      need_packages build dev paper digits
+      ;;
     replay)
       targets=(signet signet-agent signet-coordinator)
       need_packages build paper
@@ -44,7 +48,8 @@ run_paper() { # STUDY [ARGUMENT...]
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
-        "smoothness, estimates, liars, absence, distribution, traffic, models, switch, sets, shuttle, nights, replay, curves"
+        "smoothness, estimates, liars, absence, distribution, traffic, models, switch, sets, shuttle, fleets," \
+        "nights, replay, curves"
       ;;
   esac
   build_preset "$preset" "${targets[@]}"

@@ -12,6 +12,7 @@ import distribution
 import estimates
 import fig1
 import fig2
+import fleets
 import grid
 import liars
 import models
@@ -36,6 +37,7 @@ STUDIES = {
     "switch": (switch, "Whether a run keeps its fit after it switches to a carry, on small and easy data."),
     "sets": (sets, "The jobs of `signet init` on real data, with a process for each board."),
     "shuttle": (shuttle, "Rare states that only one board has seen, against a forest on the pooled rows."),
+    "fleets": (fleets, "Faults that only one of several unlike machines has had, against a pooled forest."),
     "nights": (nights, "Nightly retraining on real logs, against a new model."),
     "replay": (replay, "The models that boards use, night by night, on real histories with clean and spoiled logs."),
     "curves": (curves, "Forecasts of 24 steps and their intervals on real data."),

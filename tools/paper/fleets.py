@@ -1,0 +1,156 @@
+"""Is a fault that one machine has had named on machines that are not like it? Each fleet of --data is a folder with
+boards/, the training logs, and test/, other rows of the same boards in files of the same names. The column `state` has
+the label, and rows without one are not scored. Folders such as NAME-a and NAME-b are variants of one fleet."""
+
+import argparse
+import io
+import json
+import re
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+import output
+from shuttle import Table, command
+from study import add_seeds, seeds_of
+
+LABEL, NORMAL = "state", "normal"
+ROWS_MIN = 3  # of a fault on a board, for a recall
+PLAIN, FAULTS = "Signet, plain classifier", "Signet, --faults"
+FOREST, LEVELLED_FOREST = "pooled forest", "pooled forest, same levels"
+Answers = dict[str, np.ndarray]  # for the test rows of each board
+Figures = tuple[float, float]  # recall, and false alarms in 1,000
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--data", metavar="DIR", required=True, help="a folder of fleets; see docs/results.md")
+    parser.add_argument("--window", metavar="ROWS", help="for signet init; the forests are then left out")
+    parser.add_argument("--only", metavar="FLEET", action="append", help="only this fleet; may be given again")
+    parser.add_argument("--quick", action="store_true", help="one seed")
+    add_seeds(parser, usual=3, first=1)
+
+
+def board_of(log: Path) -> str:
+    return log.name.split(".")[0]
+
+
+def read_logs(folder: Path) -> dict[str, Table]:
+    import pandas
+
+    return {board_of(log): pandas.read_csv(log, dtype={LABEL: str}) for log in sorted(folder.iterdir())}
+
+
+def metadata(model: Path) -> dict[str, str]:
+    content = model.read_bytes()
+    found: dict[str, str] = json.loads(content[8:8 + int.from_bytes(content[:8], "little")])["__metadata__"]
+    return found
+
+
+def less_levels(rows: Table, card: dict[str, str]) -> Table:
+    """The inputs of a board's model, without the division by the shared scale."""
+    inputs = rows[json.loads(card["features"])].astype(float)
+    for name in json.loads(card.get("logarithms", "[]")):
+        inputs[name] = np.sign(inputs[name]) * np.log1p(inputs[name].abs())
+    return inputs - json.loads(card["mean"])
+
+
+class Fleet:
+    def __init__(self, folder: Path, signet: Path) -> None:
+        self.folder, self.signet = folder, signet
+        self.training, self.test = read_logs(folder / "boards"), read_logs(folder / "test")
+        if set(self.training) != set(self.test):
+            output.fail(f"{folder}: boards/ and test/ must have files of the same names")
+
+    def by_signet(self, options: list[str], seed: int) -> tuple[Answers, dict[str, dict[str, str]]]:
+        """The answers of the unedited job of init, and the metadata of each board's model."""
+        answers, cards = {}, {}
+        with tempfile.TemporaryDirectory(prefix="signet-") as name:
+            work, boards = Path(name), self.folder / "boards"
+            (work / "job.toml").write_text(command(self.signet, "init", boards, "--label", LABEL, *options))
+            command(self.signet, "simulate", work / "job.toml", "--boards", boards, "--seed", str(seed),
+                    "--threads", "1", "--export", work / "model.safetensors")
+            for board in self.test:
+                model = work / f"model.{board}.safetensors"
+                answers[board], cards[board] = self.predictions(model, board, work), metadata(model)
+        return answers, cards
+
+    def predictions(self, model: Path, board: str, work: Path) -> np.ndarray:
+        """A row without an answer, such as the start of a window, raises no alarm."""
+        import pandas
+
+        self.test[board].drop(columns=LABEL).to_csv(work / "later.csv", index=False)
+        said = pandas.read_csv(io.StringIO(command(self.signet, "predict", model, work / "later.csv")))
+        if "line" in said:
+            said.index = said["line"] - 2
+        found: np.ndarray = said["class"].reindex(range(len(self.test[board]))).fillna(NORMAL).to_numpy()
+        return found
+
+    def by_forest(self, cards: dict[str, dict[str, str]], subtracts: bool, seed: int) -> Answers:
+        import pandas
+        from sklearn.ensemble import RandomForestClassifier
+
+        def inputs(board: str, rows: Table) -> Table:
+            card = cards[board]
+            return (less_levels(rows, card) if subtracts else rows[json.loads(card["features"])]).fillna(0)
+
+        labelled = {board: rows.dropna(subset=[LABEL]) for board, rows in self.training.items()}
+        forest = RandomForestClassifier(random_state=seed).fit(
+            pandas.concat(inputs(board, rows) for board, rows in labelled.items()),
+            pandas.concat(rows[LABEL] for rows in labelled.values()))
+        return {board: forest.predict(inputs(board, rows)) for board, rows in self.test.items()}
+
+    def judge(self, answers: Answers) -> Figures:
+        """The recall is a mean over the boards that never had a fault, and then over the faults."""
+        taught = {board: set(rows[LABEL].dropna()) for board, rows in self.training.items()}
+        recalls = []
+        for fault in sorted(set().union(*taught.values()) - {NORMAL}):
+            rows = {board: (test[LABEL] == fault).to_numpy() for board, test in self.test.items()}
+            learners = [board for board in rows if fault not in taught[board] and rows[board].sum() >= ROWS_MIN]
+            if learners:
+                recalls.append(np.mean([np.mean(answers[board][rows[board]] == fault) for board in learners]))
+        if not recalls:
+            output.fail(f"{self.folder}: no test rows have a fault that only other boards have had")
+        normal = [answers[board][(test[LABEL] == NORMAL).to_numpy()] for board, test in self.test.items()]
+        return float(np.mean(recalls)), float(np.mean([1000 * np.mean(said != NORMAL) for said in normal if len(said)]))
+
+    def measure(self, window: str | None, seed: int) -> dict[str, Figures]:
+        options = ["--window", window] if window else []
+        answers = {PLAIN: self.by_signet(options, seed)[0]}
+        answers[FAULTS], cards = self.by_signet(["--faults", *options], seed)
+        if not window:
+            answers[FOREST] = self.by_forest(cards, False, seed)
+            answers[LEVELLED_FOREST] = self.by_forest(cards, True, seed)
+        return {method: self.judge(said) for method, said in answers.items()}
+
+
+def find_fleets(data: Path, only: list[str] | None) -> dict[str, list[Path]]:
+    fleets: dict[str, list[Path]] = {}
+    for boards in sorted(data.glob("*/boards")):
+        name = re.sub(r"-\w$", "", boards.parent.name)
+        if (boards.parent / "test").is_dir() and (not only or name in only):
+            fleets.setdefault(name, []).append(boards.parent)
+    if not fleets:
+        output.fail(f"{data} has no such fleet; each is a folder with boards/ and test/")
+    return fleets
+
+
+def run(options: argparse.Namespace) -> tuple[str, dict[str, Any], list[str]]:
+    signet = Path(options.binaries, "cli/signet")
+    figures: dict[str, dict[str, Any]] = {}  # by method and fleet
+    for name, folders in find_fleets(Path(options.data), options.only).items():
+        cases = [(Fleet(folder, signet), seed) for folder in folders for seed in seeds_of(options)]
+        with ThreadPoolExecutor(options.processes) as pool:
+            results = list(pool.map(lambda case: case[0].measure(options.window, case[1]), cases))
+        for method in results[0]:
+            figures.setdefault(method, {})[name] = np.mean([result[method] for result in results], axis=0).tolist()
+    for fleets in figures.values():
+        fleets["mean"] = np.mean(list(fleets.values()), axis=0).tolist()
+    text = "The other boards' recall / false alarms in 1,000 normal rows\n\n" + output.table(
+        ["method", *figures[PLAIN]],
+        [[method, *(f"{recall:.2f} / {alarms:.1f}" for recall, alarms in fleets.values())]
+         for method, fleets in figures.items()])
+    output.write_study(options.out, "fleets", text, figures)
+    return text, figures, [str(Path(options.out, "fleets.md"))]
