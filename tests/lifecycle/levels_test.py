@@ -1,0 +1,140 @@
+#!/usr/bin/python3
+"""Pumps that differ and rest name each other's faults, night after night.
+
+    tests/lifecycle/levels_test.py build/dev"""
+
+import csv
+import glob
+import json
+import os
+import random
+import shutil
+import signal
+import sys
+from datetime import datetime, timedelta
+
+from processes import wait_for
+from retrained_fleet import labels, write
+from retraining_test import FleetCase, main
+
+DAY = 1440
+# The levels of vibration, current and pressure, and the share of the time in which the pump runs.
+PUMPS = {"a": ((21, 30, 26), 0.3), "b": ((27, 24, 32), 0.6), "c": ((33, 36, 20), 0.9),
+         "spare": ((15, 42, 38), 0.5), "broken": ((21, 30, 26), 1)}
+TRAINED = "abc"
+SHIFTS = {"normal": (0, 0, 0), "worn": (3, 0, 0), "dry": (0, 6, 0), "clog": (0, 0, 6)}  # in deviations
+
+
+def table(pump, seed, states, label=None, has_labels=True):
+    """With a `label`, all faults have that one."""
+    (levels, running), dice = PUMPS[pump], random.Random(pump + seed)
+    lines = ["time,vibration,amps,bar" + (",state" if has_labels else "")]
+    for minute, state in enumerate(states):
+        rests = state == "normal" and minute % 90 >= 90 * running
+        values = (abs(dice.gauss(0, 0.2)) if rests else dice.gauss(level + shift, 1)
+                  for level, shift in zip(levels, SHIFTS[state]))
+        cells = [str(datetime(2026, 3, 1) + timedelta(minutes=minute)), *(f"{value:.2f}" for value in values)]
+        lines.append(",".join(cells + [state if state == "normal" else label or state] * has_labels))
+    return "\n".join(lines) + "\n"
+
+
+class Levels(FleetCase):
+    command = ("serve",)
+    label = None
+
+    def write_logs(self, days, episodes):
+        """`episodes` has the pump and the fault of some days."""
+        for pump in TRAINED:
+            states = ["normal"] * (days * DAY)
+            for day, (owner, fault) in episodes.items():
+                if owner == pump:
+                    states[day * DAY + 600:day * DAY + 640] = [fault] * 40
+            write(self.fleet.log(pump), table(pump, "log", states, self.label))
+
+    def begin(self, keys="", agent=""):
+        os.mkdir(self.fleet.path("boards"))
+        for pump in TRAINED:
+            self.fleet.switch_on(pump, agent)
+            shutil.copy(self.fleet.log(pump), self.fleet.path("boards", pump + ".csv"))
+        job = self.fleet.signet("init", "boards", "--name", "j", "--faults", "--label", "state").stdout
+        write(self.fleet.path("job.toml"), job.replace("[model]\n", "[model]\n" + keys))
+
+    def night(self):
+        self.fleet.await_boards()
+        done = self.fleet.signet("start", "job.toml", "--wait")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        return self.fleet.decisions()
+
+    def count_answers(self, pump, state, rows, answer):
+        write(self.fleet.path("later.csv"), table(pump, "later " + state, [state] * rows, has_labels=False))
+        predicted = self.fleet.signet("predict", self.fleet.model(pump), "later.csv").stdout
+        return [row["class"] for row in csv.DictReader(predicted.splitlines())].count(answer)
+
+    def check_pumps(self, pumps, fault):
+        for pump in pumps:
+            self.assertGreaterEqual(self.count_answers(pump, fault, 100, self.label or fault), 80, pump)
+            self.assertGreaterEqual(self.count_answers(pump, "normal", 5000, "normal"), 4975, pump)
+
+    def test_a_mild_fault_beside_a_plain_one_over_three_nights(self):
+        self.label = "fault"
+        self.open(keys=True)
+        episodes = {3: ("a", "dry")}
+        self.write_logs(20, episodes)
+        self.begin()
+        for day, episode in (None, None), (20, ("c", "worn")), (21, ("b", "clog")):
+            if day:
+                episodes[day] = episode
+                self.write_logs(day + 1, episodes)
+            decisions = self.night()
+            self.assertEqual({model["state"] for model in decisions.values()}, {"current"}, decisions)
+            self.assertEqual(self.fleet.health()["problems"], [])
+            self.check_pumps(TRAINED, "dry")
+        self.check_pumps(TRAINED, "clog")
+
+    def test_a_continued_job_with_large_logs_and_boards_that_cannot_train(self):
+        self.open()
+        self.write_logs(70, {3: ("a", "dry"), 9: ("b", "clog")})
+        self.begin('retrain = "continue"\n', 'data.memory = "1 MB"')
+        self.night()
+        self.assertTrue(glob.glob(self.fleet.path("c", "*cache*")))
+        scale = labels(self.fleet.model("a"))["deviation"]
+
+        write(self.fleet.log("spare"), table("spare", "log", ["normal"] * DAY, has_labels=False))
+        write(self.fleet.log("broken"), table("broken", "log", ["clog"] * DAY))
+        for pump in "spare", "broken":
+            self.fleet.switch_on(pump)
+        self.write_logs(75, {3: ("a", "dry"), 9: ("b", "clog"), 72: ("c", "dry")})
+        decisions = self.night()
+        self.assertIn("data.normal_class", decisions["broken"]["reason"])
+        self.assertIn("0 samples of the normal class 'normal'", self.fleet.agents["broken"].text())
+        self.check_pumps([*TRAINED, "spare"], "clog")
+        for pump in *TRAINED, "spare":
+            card = labels(self.fleet.model(pump))
+            self.assertEqual(card["deviation"], scale)
+            for found, level in zip(json.loads(card["mean"]), PUMPS[pump][0], strict=True):
+                self.assertAlmostEqual(found, level, delta=0.2)
+
+    def test_a_restart_in_mid_run_changes_no_bit(self):
+        self.open()
+        self.write_logs(5, {1: ("a", "dry"), 3: ("b", "clog")})
+        self.begin()
+        job = self.fleet.path("job.toml")
+        with open(job, encoding="utf-8") as file:
+            text = file.read()
+        write(job, "round.deadline_min_s = 100\n" + text.replace('stop.early = "yes"', 'stop.early = "no"'))
+        self.night()
+        self.fleet.await_boards()
+        started = self.fleet.begin("start", "job.toml")
+        self.assertEqual(started.wait(), 0, started.communicate())
+        wait_for("some rounds", lambda: 100 < self.fleet.ask("status").get("round", 0) < 1400)
+        self.fleet.coordinator.stop(signal.SIGKILL)
+        self.fleet.serve(waits=False)
+        models = [self.fleet.path("runs", run, "j.safetensors") for run in "12"]
+        wait_for("the second model", lambda: self.fleet.ask("runs")["runs"][-1]["state"] == "finished", 0.1)
+        first, second = map(labels, models)
+        self.assertEqual([second[key] for key in ("round", "digest", "deviation")],
+                         [first[key] for key in ("round", "digest", "deviation")])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
