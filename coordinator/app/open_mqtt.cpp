@@ -47,7 +47,7 @@ std::unique_ptr<MqttLink> open_mqtt(const CoordinatorOptions& options,
     if (options.config_file) warn_if_readable(*options.config_file);
   }
   const auto assistant = std::make_shared<HomeAssistant>(
-      HomeAssistant::Setup{id_of(config), results.has_accuracy, results.evaluated});
+      HomeAssistant::Setup{id_of(config), results.has_accuracy, results.has_loss});
   const auto messages = [assistant, &feed](bool all) {
     if (all) assistant->forget_sent();
     const SharedPageSnapshot snapshot = feed.read(steady_now(), kSnapshotWait);

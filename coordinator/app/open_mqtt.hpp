@@ -10,11 +10,9 @@
 
 namespace signet {
 
-/// The results that a run has, which decide on its entities.
+/// The results of evaluations that get an entity.
 struct MqttResults {
-  bool has_accuracy = true, evaluated = true;
-
-  bool operator==(const MqttResults&) const = default;
+  bool has_accuracy = false, has_loss = false;
 };
 
 /// Reports the run to Home Assistant. Null if the configuration has no broker. `feed` must outlive

@@ -101,8 +101,7 @@ void Service::open_page() {
 }
 
 void Service::open_mqtt(MqttResults results) {
-  if (!page_ || std::exchange(mqtt_results_, results) == results) return;
-  mqtt_.reset();
+  if (!page_ || mqtt_) return;
   mqtt_ = signet::open_mqtt(options_, config_, results, *page_->feed, no_core_dumps_);
 }
 
@@ -131,7 +130,9 @@ Result<std::unique_ptr<Training>> Service::open_training(Run& run) {
            run.job.name, run.network->dimension(), run.job.stop.rounds, best_kernels().name,
            transport_->agent_endpoint());
   if (page_) page_->show_rounds(*run.store);
-  open_mqtt({has_accuracy(run.job.model.loss), run.evaluator || run.job.evaluate.holdout});
+  const bool is_evaluated = run.evaluator || run.job.evaluate.holdout;
+  const bool classifies = has_accuracy(run.job.model.loss);
+  open_mqtt({.has_accuracy = is_evaluated && classifies, .has_loss = is_evaluated && !classifies});
   auto saved = recover_results(*run.store);
   if (!saved) return saved.error();
   if (saved->ending && !exists(saved->ending->model)) saved->ending->model.clear();

@@ -32,7 +32,8 @@ class Service {
   /// Fails like CoordinatorTransport::open_control().
   Status open_control();
   void open_page();
-  /// Replaces the link to the broker, unless the run has the same kind of results.
+  /// Does nothing if the link to the broker is open, because a new one would make all entities
+  /// unavailable for a moment.
   void open_mqtt(MqttResults results);
 
   CoordinatorTransport& transport() { return *transport_; }
@@ -67,7 +68,6 @@ class Service {
   std::optional<Operators> operators_;
   SharedRuns runs_;
   std::unique_ptr<OpenedPage> page_;
-  std::optional<MqttResults> mqtt_results_;
   std::unique_ptr<MqttLink> mqtt_;
 };
 

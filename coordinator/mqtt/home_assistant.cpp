@@ -140,7 +140,8 @@ void HomeAssistant::add_run(Instant now, const PageSnapshot& snapshot) {
                        {"model", "coordinator"},
                        {"sw_version", kVersion}};
   std::vector<Entity> entities{kState, kRound, kLoss, kBoards, kLastVote};
-  if (setup_.is_evaluated) entities.push_back(setup_.has_accuracy ? kAccuracy : kTestLoss);
+  if (setup_.has_accuracy) entities.push_back(kAccuracy);
+  if (setup_.has_loss) entities.push_back(kTestLoss);
   for (const Entity& entity : entities) {
     send_config(now, discovery_topic(entity, id),
                 discovery(entity, device, state_topic, availability_topic(), false));

@@ -30,8 +30,7 @@ class HomeAssistant {
 
   struct Setup {
     std::string id;  ///< identifies this coordinator, also after a restart: letters and digits
-    bool has_accuracy = true;
-    bool is_evaluated = true;  ///< on test data or held-out samples
+    bool has_accuracy = true, has_loss = false;  ///< the entities for the results of evaluations
   };
   explicit HomeAssistant(Setup setup) : setup_(std::move(setup)) {}
 

@@ -16,7 +16,7 @@ using std::chrono::seconds;
 constexpr std::int64_t kClock = 1'766'073'599;  // 2025-12-18, 15:59:59 UTC
 
 HomeAssistant assistant() {
-  return HomeAssistant({"5ca1ab1e", true, true});
+  return HomeAssistant({.id = "5ca1ab1e"});
 }
 
 const MqttMessage* find_topic(const std::vector<MqttMessage>& messages, const std::string& topic) {
@@ -179,6 +179,17 @@ TEST_CASE("the entity of an earlier job is removed", "[coordinator][mqtt]") {
     home.note_retained(device + key + "/config");
   CHECK(home.new_messages(scene.fixture.now, kClock, *scene.snapshot()) ==
         std::vector<MqttMessage>{{device + "test_loss/config", ""}});
+}
+
+TEST_CASE("a coordinator for jobs of any kind keeps the entities of both results",
+          "[coordinator][mqtt]") {
+  test::PageScene scene;
+  HomeAssistant home({.id = "5ca1ab1e", .has_accuracy = true, .has_loss = true});
+  const std::string device = "homeassistant/sensor/signet_5ca1ab1e/";
+  home.note_retained(device + "test_loss/config");
+  const auto messages = home.new_messages(scene.fixture.now, kClock, *scene.snapshot());
+  CHECK(payload_of(messages, device + "test_accuracy/config").at("name") == "Test accuracy");
+  CHECK(payload_of(messages, device + "test_loss/config").at("name") == "Test loss");
 }
 
 TEST_CASE("only states that expire are not retained", "[coordinator][mqtt]") {
