@@ -52,6 +52,15 @@ Error no_data_path() {
                     Cause::NoDataPath);
 }
 
+/// A board with several jobs often has a log for each.
+Error with_other_log(Error error) {
+  if (error.cause != Cause::ColumnNotInHeader) return error;
+  return with_remedy(
+      std::move(error),
+      "if this job needs another log, put the line \"JOB\" = \"PATH\" into the table "
+      "[data.paths] at the end of agent.toml, and restart the agent");
+}
+
 /// Parsing needs much more memory than its result.
 void give_back_freed() {
   return_freed_memory();
@@ -143,7 +152,7 @@ Result<std::shared_ptr<const Dataset>> BoardData::load(const DataSpec& spec) {
   const bool is_measured = measured_ && suits(*measured_, spec);
   if (is_measured) spec_ = spec;
   auto data = filtered(is_measured ? *std::exchange(measured_, std::nullopt) : read_anew(spec));
-  if (!data) return data.error();
+  if (!data) return with_other_log(data.error());
   log_data(path_, *data, spec);
   if (data->in_file())
     log_info("the data need more than {} MB and are kept in a file instead of in memory",
@@ -193,7 +202,9 @@ Result<DataSizes> BoardData::measure(const DataSpec& spec) {
   const auto sources = find_sources(spec, {path_}, Part::Train, machine_.list, true);
   if (!sources) return sources.error();
   open_cache(spec, sources->files);
-  return measure_data(spec, path_, machine_, Part::Train, cache_->begin_pass());
+  auto sizes = measure_data(spec, path_, machine_, Part::Train, cache_->begin_pass());
+  if (!sizes) return with_other_log(sizes.error());
+  return sizes;
 }
 
 void BoardData::open_cache(const DataSpec& spec, const std::vector<Source>& files) {

@@ -1,6 +1,7 @@
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
 #include "cli/orders.hpp"
+#include "coordinator/control/remedies.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
@@ -20,9 +21,9 @@ ExitCode run_retire(const RetireCommand& command) {
   if (command.asked.json) return show_answer("{}\n");
   return show_answer("the job " + quoted_text(command.job) +
                      " is retired; its runs and the boards' models stay\n"
-                     "a new run brings it back, so remove its cron line, or stop its timer:\n"
-                     "  sudo systemctl disable --now signet-retrain@" +
-                     command.job + ".timer\n");
+                     "a new run brings it back, so remove its cron line, or disable its timer\n"
+                     "a timer has the name of the job's file; this lists them:\n  " +
+                     kListTimers + "\n");
 }
 
 struct RetireOptions {

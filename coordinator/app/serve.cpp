@@ -93,9 +93,8 @@ ExitCode Server::run(std::unique_ptr<LongStart> start) {
     service_.connections().expect(steady_now(), board);
   restore_unfinished();
   runs_.show_last_run();
-  const auto& last = loop_.view().last_run();
-  service_.open_mqtt({!last || last->result.score.accuracy || !last->result.score.loss,
-                      last && last->result.score.loss.has_value()});
+  // Jobs of any kind may follow each other.
+  service_.open_mqtt({.has_accuracy = true, .has_loss = true});
   log_info("ready to begin a run with `signet start JOB`; agents may join at {}",
            service_.transport().agent_endpoint());
   const Status ports = loop_.run(std::move(start));
@@ -334,10 +333,7 @@ std::optional<std::string> Server::carry_out(const DeployRun& order) {
   const Status offered = deploy(folders_, order, service_.models());
   if (!offered) return order_failed(offered.error());
   const RunResult* listed = runs_.find(order.number);
-  if (listed == nullptr) return order_done();
-  const JobRecord* job = service_.models().deployments().job(listed->job);
-  if (job != nullptr && order.number < job->good_run) service_.models().note_rollback(listed->job);
-  if (!listed->withheld.empty()) runs_.refresh(order.number);
+  if (listed != nullptr && !listed->withheld.empty()) runs_.refresh(order.number);
   return order_done();
 }
 

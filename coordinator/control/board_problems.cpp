@@ -25,6 +25,7 @@ class Search {
       if (const Connection* connection = connection_of(board))
         look_at_model(board, record, *connection);
     if (stale_days_ > 0) found_[Problem::NoNewData].detail = counted(stale_days_, "day");
+    look_at_declines();
   }
 
   std::map<Problem, Affected> problems() && { return std::move(found_); }
@@ -92,6 +93,16 @@ class Search {
   bool is_old_offer(const std::string& board) const {
     const std::uint64_t id = facts_.deployments.newest_for(board).at(name_)->offer.id;
     return facts_.time - static_cast<std::int64_t>(id / 1000) >= kArrivalMax.count();
+  }
+
+  /// If most boards keep their models, the job does not learn any more.
+  void look_at_declines() {
+    const auto declined = found_.find(Problem::Declined);
+    if (declined == found_.end()) return;
+    Affected& affected = declined->second;
+    const auto members = std::ranges::count_if(
+        affected.boards, [this](const std::string& board) { return job_.boards.contains(board); });
+    if (2 * members > std::ssize(job_.boards)) affected.urgent = affected.boards;
   }
 
   void look_at_data(const std::string& board, const BoardModel& model) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "coordinator/control/remedies.hpp"
+#include "coordinator/control/rollback.hpp"
 #include "coordinator/control/words.hpp"
 #include "core/base/text.hpp"
 
@@ -32,8 +33,16 @@ std::map<std::string, RunsOfJob> runs_by_job(const HealthFacts& facts) {
   return jobs;
 }
 
+/// The id of the job's run that trains or waits; "" if there is none.
+std::string open_run_of(const HealthFacts& facts, const std::string& name, const RunsOfJob& runs) {
+  const StatusAnswer& status = facts.status;
+  const bool is_running = is_open(status.state) || status.state == RunStatus::Starting;
+  if (status.job == name && is_running) return status.id;
+  return runs.waiting != nullptr ? runs.waiting->id : "";
+}
+
 std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::string& name,
-                                        const RunsOfJob& runs) {
+                                        const RunsOfJob& runs, const Rollback& rollback) {
   const JobRecord* job = facts.deployments.job(name);
   const RunResult* last = runs.last;
   const bool is_bad = last != nullptr && !last->good &&
@@ -45,13 +54,7 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
   if (is_bad) problems.push_back(problem_of_run(*last, facts.deployments, boards));
   // Only the wait of a first run has no end.
   if (job == nullptr && runs.waiting != nullptr)
-    problems.push_back({Problem::WaitsForBoards,
-                        "run " + runs.waiting->id + " waits for boards",
-                        {},
-                        true,
-                        "Connect the boards that round.agents asks for, or stop the run and start "
-                        "it with --agents N. This shows those that are there",
-                        "signet agents"});
+    problems.push_back(problem_of_wait(*runs.waiting, facts.time - runs.waiting->time));
   if (facts.disk_is_full || (facts.status.job == name && !facts.status.problem.empty()))
     problems.push_back({Problem::CannotSave,
                         facts.disk_is_full ? "the coordinator's disk is full"
@@ -60,11 +63,10 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                         true,
                         "Free some space on the coordinator's disk, and check that its folder can "
                         "be written. It tries again by itself."});
-  const bool is_current = facts.status.job == name && (is_open(facts.status.state) ||
-                                                       facts.status.state == RunStatus::Starting);
+  const std::string open_run = open_run_of(facts, name, runs);
   const JobSchedule schedule = facts.deployments.schedule(name);
-  if (schedule.is_overdue(facts.time) && !is_current && runs.waiting == nullptr)
-    problems.push_back(problem_of_timer(name, facts.time - schedule.started));
+  if (schedule.is_overdue(facts.time) && open_run.empty() && !rollback.suspends_age())
+    problems.push_back(problem_of_timer(facts.time - schedule.started));
   for (const auto& [kind, affected] : boards)
     problems.push_back(problem_of_boards(kind, affected, name, facts.deployments));
   if (job != nullptr && !job->last.alike_classes.empty())
@@ -73,6 +75,7 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                         {},
                         true,
                         "To merge them, list each class once in data.classes."});
+  if (!open_run.empty()) refer_to_open_run(open_run, problems);
   return problems;
 }
 
@@ -86,7 +89,8 @@ std::vector<std::string> first_boards(const JobHealth& health, Problem kind) {
 
 JobHealth health_of(const HealthFacts& facts, const std::string& name, const RunsOfJob& runs) {
   JobHealth health{name, true, "no good run yet"};
-  health.problems = problems_of_job(facts, name, runs);
+  const Rollback rollback = find_rollback(facts.deployments, name);
+  health.problems = problems_of_job(facts, name, runs, rollback);
   health.healthy = std::ranges::none_of(health.problems, &JobProblem::needs_action);
   const JobRecord* job = facts.deployments.job(name);
   if (job != nullptr) health.boards = job->boards.size();
@@ -99,11 +103,9 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
   }
   health.overdue_after_s = facts.deployments.schedule(name).overdue_after_s;
   health.deployed_run = facts.deployments.deployed_run(name);
-  if (!health.deployed_run.empty() && !health.good_run.empty() &&
-      health.deployed_run != health.good_run)
-    health.text += ", but rolled back to run " + health.deployed_run;
+  if (!rollback.boards.empty()) health.text += ", but " + rollback.text();
   for (const JobProblem& problem : health.problems)
-    if (problem.kind != Problem::NotInLastRun && problem.kind != Problem::Declined &&
+    if (problem.kind != Problem::NotInLastRun &&
         (problem.kind != Problem::Inaccurate || problem.needs_action))
       health.text += "; " + problem.text;
   if (health.healthy && job != nullptr)

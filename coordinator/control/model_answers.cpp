@@ -31,6 +31,7 @@ void each_model_field(Model& m, Visit&& visit) {
   visit.later("declines", m.declines);
   visit.later("loses_to_trivial", m.loses_to_trivial);
   visit.later("balanced_accuracy", m.score.balanced_accuracy);
+  visit.later("is_rollback", m.is_rollback);
 }
 
 template <typename Board, typename Visit>
@@ -132,6 +133,7 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
   for (const auto& [job, newest] : deployments.newest_for(board)) {
     ModelAnswer& one = jobs.try_emplace(job, ModelAnswer{job}).first->second;
     one.offered = newest->offer.run_name;
+    one.is_rollback = deployments.is_rollback(*newest);
     const auto model = std::ranges::find(known.models, job, &BoardModel::job);
     const bool answered = model != known.models.end() && model->offer == newest->offer.id;
     answered ? set_outcome(*model, one) : set_unanswered(known.support, one);
@@ -152,12 +154,14 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
 }
 
 std::vector<Problem> problems_of(const ModelAnswer& model) {
-  constexpr std::uint64_t kDeclinesMin = 3;
+  constexpr std::uint64_t kDeclinesMin = 2;
   std::vector<Problem> problems;
   if (model.state == ModelState::Failed) problems.push_back(Problem::Failed);
   if (model.state == ModelState::Declined && model.run.empty())
     problems.push_back(Problem::NoModel);
-  if (model.declines >= kDeclinesMin && !model.run.empty() && model.state != ModelState::OtherData)
+  // A board that declines a rollback has the newer model.
+  const bool stays_behind = model.declines >= kDeclinesMin && !model.is_rollback;
+  if (stays_behind && !model.run.empty() && model.state != ModelState::OtherData)
     problems.push_back(Problem::Declined);
   if (model.state == ModelState::OlderAgent) problems.push_back(Problem::OlderAgent);
   if (model.loses_to_trivial || (model.live_error && model.live_trivial_error &&
@@ -167,7 +171,7 @@ std::vector<Problem> problems_of(const ModelAnswer& model) {
 }
 
 bool needs_action(Problem problem, const ModelAnswer& model) {
-  // A board is right to keep a better model. If that is bad too, it is inaccurate.
+  // One board may be right to keep its model; board_problems() looks at all of them.
   if (problem != Problem::Inaccurate) return problem != Problem::Declined;
   return model.loses_to_trivial ||
          is_much_higher(model.live_error.value_or(0), model.live_trivial_error.value_or(0));

@@ -45,7 +45,25 @@ std::string run_giving_up(const std::string& losses) {
   return losses.empty() ? "run" : "give up " + losses + " with";
 }
 
-Words of_missing(const Affected& affected, const JobRecord& job, const Deployments& deployments) {
+/// Gives up the boards in all jobs, unless another job would lose a class by that. Its own remedy
+/// then names this loss.
+std::string forget(const std::vector<std::string>& boards, const std::string& job,
+                   const Deployments& deployments) {
+  const bool harms_other_jobs =
+      deployments.own_classes(boards, "") != deployments.own_classes(boards, job);
+  return "signet forget" + (harms_other_jobs ? " --job=" + job : "") + arguments(boards);
+}
+
+/// Says how the boards' configuration names another log for this job.
+std::string own_log_text(const std::string& job) {
+  return "put the line `\"" + job +
+         "\" = \"PATH\"` into the table [data.paths] at the end of agent.toml, and restart the "
+         "agent";
+}
+
+Words of_missing(const Affected& affected, const std::string& name,
+                 const Deployments& deployments) {
+  const JobRecord& job = *deployments.job(name);
   const std::size_t rest = job.boards.size() - affected.boards.size();
   const std::string names = names_text(affected.boards, kBoardsNamed);
   const std::string check = "Check the power and network of " + names + ".";
@@ -56,8 +74,8 @@ Words of_missing(const Affected& affected, const JobRecord& job, const Deploymen
           check + (affected.boards.size() == 1 ? " If it is" : " If they are") + " gone for good" +
               (rest > 0 && rest < job.last.boards_min ? ", set " + lower_agents(rest) + ", and "
                                                       : ", ") +
-              run_giving_up(losses_text({}, deployments.own_classes(affected.boards, ""))),
-          "signet forget" + arguments(affected.boards)};
+              run_giving_up(losses_text({}, deployments.own_classes(affected.boards, name))),
+          forget(affected.boards, name, deployments)};
 }
 
 /// A deployment accepts all losses of a run, so it is no remedy while another board is lacking.
@@ -73,7 +91,7 @@ Words of_shrunken(std::string cause, const Affected& affected, const JobRecord& 
           deploy(job.last.number)};
 }
 
-Words of_paused(const Affected& affected, const JobRecord& job, const std::string& timer) {
+Words of_paused(const Affected& affected, const JobRecord& job) {
   std::map<bool, std::vector<std::string>> by_heat;
   for (const std::string& board : affected.boards)
     by_heat[is_about_heat(job.boards.at(board).attendance.detail)].push_back(board);
@@ -85,8 +103,9 @@ Words of_paused(const Affected& affected, const JobRecord& job, const std::strin
     if (!words.remedy.empty()) words.remedy += " ";
     words.remedy +=
         is_hot ? "Improve the cooling of " + names + ", or lower training.threads in agent.toml."
-               : "Let " + names + " train during the run: move " + timer +
-                     ", or change guest.hours or another guest key in agent.toml.";
+               : "Let " + names +
+                     " train during the run: move the job's timer, or change guest.hours or "
+                     "another guest key in agent.toml.";
   }
   if (job.last.needs_all)
     words.remedy += " The job's round.withhold_days limits how long models are withheld.";
@@ -101,15 +120,38 @@ Words of_odd_data(const Affected& affected, const std::string& job,
   const std::string names = names_text(affected.boards, kBoardsNamed);
   Words words{.cause = "odd data: " + names,
               .remedy = "Check the sensors and units of " + names + ". ",
-              .command = "signet agents"};
+              .command = "signet runs " + std::to_string(deployments.job(job)->last.number)};
   if (!held.empty()) {
     const std::string from =
         held == affected.boards ? "" : " from " + names_text(held, kBoardsNamed);
     words.cause += " (new models are held back" + from + ")";
-    words.remedy += "If they are right, deploy the run to offer its model anyway. ";
+    words.remedy += "If they are right, `signet deploy " +
+                    deployments.held_back(job, held.front())->offer.run_name + arguments(held) +
+                    "` offers the model anyway. ";
   }
   words.remedy += "This shows what differs";
   return words;
+}
+
+Words of_declined(const Affected& affected, const JobRecord& job) {
+  return {"several models in a row were declined: " + names_text(affected.boards, kBoardsNamed),
+          "Check the newest rows and labels in all logs, because the boards may be right. If the "
+          "data are correct, `" +
+              deploy(job.good_run) + " --force" + arguments(affected.boards) +
+              "` puts the model into use anyway. This shows the boards' reasons",
+          "signet models"};
+}
+
+/// The command must not end a rollback, so it deploys the model that the board is offered.
+Words of_lasting_anomaly(const Affected& affected, const std::string& job,
+                         const Deployments& deployments) {
+  const SavedOffer* rollback = deployments.rollback_of(job, affected.boards.front());
+  const std::string run = rollback != nullptr ? rollback->offer.run_name
+                                              : std::to_string(deployments.job(job)->good_run);
+  const std::string names = names_text(affected.boards, kBoardsNamed);
+  return {"a lasting anomaly: " + names,
+          "Inspect what " + names + " measures. If its state is normal now, run",
+          "signet deploy " + run + " --new-normal" + arguments(affected.boards)};
 }
 
 Words of_boards(Problem kind, const Affected& affected, const std::string& name,
@@ -117,9 +159,8 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
   const JobRecord& job = *deployments.job(name);
   const std::string names = names_text(affected.boards, kBoardsNamed), on = "On " + names + ", ";
   const std::string why = in_brackets(affected.detail);
-  const std::string timer = "the timer signet-retrain@" + name;
   switch (kind) {
-    case Problem::Absent: return of_missing(affected, job, deployments);
+    case Problem::Absent: return of_missing(affected, name, deployments);
     case Problem::Failed:
       return {"the model was not taken: " + names,
               "The reason: " + affected.detail + ". The agent tries again by itself. " + on +
@@ -140,10 +181,10 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::TooSlow:
       return {"too slow: " + names,
               "Set " + affected.detail + " in the job, so that runs wait for " + names + "."};
-    case Problem::Paused: return of_paused(affected, job, timer);
+    case Problem::Paused: return of_paused(affected, job);
     case Problem::MissesRuns:
       return {"off for every run of a week: " + names,
-              "Keep " + names + " on during the runs, or move " + timer + "."};
+              "Keep " + names + " on during the runs, or move the job's timer."};
     case Problem::NotInLastRun: return {"not in the last run: " + names};
     case Problem::NotInModel: return {"the model lacks " + names};
     case Problem::OddData: return of_odd_data(affected, name, deployments);
@@ -153,10 +194,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::NoNewData:
       return {"no new data for " + affected.detail + ": " + names,
               on + "restart the program that writes the log."};
-    case Problem::LastingAnomaly:
-      return {"a lasting anomaly: " + names,
-              "Inspect what " + names + " measures. If its state is normal now, run",
-              deploy(job.good_run) + " --new-normal" + arguments(affected.boards)};
+    case Problem::LastingAnomaly: return of_lasting_anomaly(affected, name, deployments);
     case Problem::SharedKey:
       return {"two boards use one key: " + names, "Let the copy join again, with a token from",
               "signet token"};
@@ -166,10 +204,11 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::NotArrived:
       return {"the model has not arrived: " + names, on + "run",
               "sudo systemctl restart signet-agent"};
-    case Problem::Declined: return {"several models in a row were declined: " + names};
+    case Problem::Declined: return of_declined(affected, job);
     case Problem::OlderAgent:
-      return {"an agent that does not check models: " + names, on + "run",
-              "sudo apt-get install --only-upgrade signet-agent"};
+      return {"an agent that does not check models: " + names,
+              on + "install a newer package of signet-agent. If it comes from a repository, run",
+              "sudo apt-get update && sudo apt-get install --only-upgrade signet-agent"};
     case Problem::Inaccurate:
       return {"worse than the trivial answer: " + names,
               "Correct wrong values or labels in the log of " +
@@ -244,7 +283,11 @@ Words of_failed(const RunResult& run, const JobRecord* job, bool boards_have_rem
     return {cause, "Add a board, or set " + lower_agents(job->boards.size()) + "."};
   if (job != nullptr && lacked_a_board(*job))
     return {cause, "The boards are back. Continue the run with", "signet resume " + run.id};
-  return {cause, "Remove the cause, then start the job again. The cause is shown by",
+  const bool had_no_data = run.round == 0 && run.agents == 0;
+  const std::string other_log =
+      had_no_data ? "If the job needs another log on a board, " + own_log_text(run.job) + ". " : "";
+  return {cause,
+          "Remove the cause, then start the job again. " + other_log + "The cause is shown by",
           "signet runs"};
 }
 
@@ -292,13 +335,39 @@ JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
           .command = std::move(command)};
 }
 
-JobProblem problem_of_timer(const std::string& name, std::int64_t silence_s) {
-  return {.kind = Problem::Overdue,
-          .text = "no run has begun for " + time_text(static_cast<double>(silence_s)),
-          .remedy =
-              "Check the timer or the cron line that starts the job. This shows the packaged timer "
-              "and its last error",
-          .command = "systemctl status signet-retrain@" + name + ".timer signet-retrain@" + name};
+JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s) {
+  constexpr std::int64_t kUsualWaitS = 60;
+  JobProblem problem{.kind = Problem::WaitsForBoards,
+                     .text = "run " + run.id + " waits for boards",
+                     .needs_action = waited_s >= kUsualWaitS};
+  if (!problem.needs_action) return problem;
+  problem.remedy =
+      "Connect the boards that round.agents asks for, or stop the run and start it with --agents "
+      "N. This shows those that are there";
+  problem.command = "signet agents";
+  return problem;
+}
+
+void refer_to_open_run(const std::string& id, std::vector<JobProblem>& problems) {
+  bool has_referred = false;
+  for (JobProblem& problem : problems) {
+    const bool needs_run = problem.kind == Problem::BadRun || problem.kind == Problem::Inaccurate;
+    if (!needs_run || problem.remedy.empty()) continue;
+    problem.remedy = has_referred ? "" : "Wait for the result of run " + id + ", which has begun.";
+    problem.command.clear();
+    has_referred = true;
+  }
+}
+
+JobProblem problem_of_timer(std::int64_t silence_s) {
+  return {
+      .kind = Problem::Overdue,
+      .text = "no run has begun for " + time_text(static_cast<double>(silence_s)),
+      .remedy =
+          "Check the timer or the cron line that starts the job. A packaged timer has the name of "
+          "the job's file, and its errors are in `sudo journalctl -u 'signet-retrain@*'`. This "
+          "lists these timers",
+      .command = kListTimers};
 }
 
 }  // namespace signet

@@ -3,10 +3,14 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "coordinator/control/board_problems.hpp"
 
 namespace signet {
+
+/// A timer is named after the job's file, which need not have the job's name.
+inline constexpr const char* kListTimers = "systemctl list-timers --all 'signet-retrain@*'";
 
 /// A problem that board_problems() has found.
 JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::string& name,
@@ -17,7 +21,14 @@ JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::
 JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
                           const std::map<Problem, Affected>& boards);
 
+/// The problem of a first `run` that has waited for its boards for `waited_s`. It needs no action
+/// at first, because even connected boards take a while to join.
+JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s);
+
+/// Replaces the remedies that lead to a new run, because the run with this `id` is one.
+void refer_to_open_run(const std::string& id, std::vector<JobProblem>& problems);
+
 /// The problem of a job that has begun no run for `silence_s`, which is too long.
-JobProblem problem_of_timer(const std::string& name, std::int64_t silence_s);
+JobProblem problem_of_timer(std::int64_t silence_s);
 
 }  // namespace signet

@@ -87,13 +87,26 @@ void each_schedule_field(Name& job, Schedule& s, Visit&& visit) {
   visit("overdue_after_s", s.overdue_after_s);
   visit("started", s.started);
   visit("is_retired", s.is_retired);
+  visit.later("last_offer", s.last_offer);
 }
 
+/// Release 0.8 saves no `last_offer`, and erases the start at a rollback.
+void complete_older_schedule(const std::string& job, const DeploymentRecord& record,
+                             JobSchedule& schedule) {
+  if (schedule.overdue_after_s == 0) return;
+  if (schedule.started > 0)
+    schedule.last_offer = record.last_id;
+  else if (const auto known = record.jobs.find(job); known != record.jobs.end())
+    schedule.started = known->second.last.time;
+}
+
+/// Needs the record's jobs.
 bool read_schedule(const Json& json, DeploymentRecord& record) {
   std::string job;
   JobSchedule schedule;
   FieldReader reader{json, ""};
   each_schedule_field(job, schedule, reader);
+  if (!json.contains("last_offer")) complete_older_schedule(job, record, schedule);
   record.schedules[job] = schedule;
   return reader.wrong.empty();
 }
@@ -266,10 +279,10 @@ Result<DeploymentRecord> read_deployments(std::string_view text) {
       read_each(json, "offers",
                 [&](const Json& one) { return read_offer(one, record.offers.emplace_back()); }) &&
       read_each(json, "boards", [&](const Json& one) { return read_board(one, record); }) &&
-      (!json.contains("schedules") ||
-       read_each(json, "schedules", [&](const Json& one) { return read_schedule(one, record); })) &&
       (!json.contains("jobs") ||
-       read_each(json, "jobs", [&](const Json& one) { return read_job(one, record); }));
+       read_each(json, "jobs", [&](const Json& one) { return read_job(one, record); })) &&
+      (!json.contains("schedules") ||
+       read_each(json, "schedules", [&](const Json& one) { return read_schedule(one, record); }));
   if (whole) return record;
   return Error{ErrorKind::Corrupt, "is damaged"};
 }

@@ -187,13 +187,9 @@ void ModelServer::set_schedule(const std::string& job, const JobSchedule& schedu
 
 void ModelServer::note_start(const std::string& job, std::optional<std::int64_t> overdue_after_s) {
   const std::int64_t saved = deployments_.schedule(job).overdue_after_s;
-  set_schedule(job, {.overdue_after_s = overdue_after_s.value_or(saved), .started = unix_time()});
-}
-
-void ModelServer::note_rollback(const std::string& job) {
-  JobSchedule schedule = deployments_.schedule(job);
-  schedule.started = 0;
-  set_schedule(job, schedule);
+  set_schedule(job, {.overdue_after_s = overdue_after_s.value_or(saved),
+                     .started = unix_time(),
+                     .last_offer = deployments_.record().last_id});
 }
 
 Status ModelServer::retire(const std::string& job) {

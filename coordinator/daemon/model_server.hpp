@@ -49,8 +49,6 @@ class ModelServer {
   Result<Forgotten> forget(const std::string& board, const std::string& job);
   /// A run of the job has begun, which ends its retirement. Without an age, it keeps the saved one.
   void note_start(const std::string& job, std::optional<std::int64_t> overdue_after_s);
-  /// The owner stops the timer to keep a rollback, so the job is not overdue until its next run.
-  void note_rollback(const std::string& job);
   /// Fails like offer().
   Status retire(const std::string& job);
   /// Withdraws the offers whose files were deleted.

@@ -1,6 +1,7 @@
 #include "coordinator/deployment/deployments.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 #include <utility>
 
@@ -245,6 +246,26 @@ std::string Deployments::deployed_run(const std::string& job) const {
   for (const SavedOffer& one : record_.offers)
     if (one.offer.job == job && one.boards.empty()) name = one.offer.run_name;
   return name;
+}
+
+bool Deployments::is_rollback(const SavedOffer& offer) const {
+  const JobRecord* known = job(offer.offer.job);
+  if (offer.automatic || known == nullptr) return false;
+  const std::string& name = offer.offer.run_name;
+  std::uint64_t number = 0;
+  const auto parsed = std::from_chars(name.data(), name.data() + name.size(), number);
+  return parsed.ec == std::errc() && number < known->good_run;
+}
+
+const SavedOffer* Deployments::rollback_of(const std::string& job, const std::string& board) const {
+  const auto newest = newest_for(board);
+  const auto offer = newest.find(job);
+  const auto known = record_.boards.find(board);
+  if (offer == newest.end() || known == record_.boards.end() || !is_rollback(*offer->second))
+    return nullptr;
+  const bool uses_it =
+      std::ranges::count(known->second.models, offer->second->offer.run, &BoardModel::run) > 0;
+  return uses_it ? offer->second : nullptr;
 }
 
 bool Deployments::has_heard_of(const std::string& job) const {

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from processes import wait_for
 from retrained_fleet import content, write
-from retraining_test import FAILED, SHORT_WAIT, TOO_SLOW, USELESS, FleetCase, main, rows
+from retraining_test import FAILED, REGRESSION, SHORT_WAIT, TOO_SLOW, USELESS, WEAK, FleetCase, main, rows
 from year_world import QUICK, World, job_of, write_log, write_start
 
 ALL = {"round.agents": "2", "round.retrain_share": '"all"', "round.withhold_days": "7", **SHORT_WAIT}
@@ -136,7 +136,7 @@ class Remedies(FleetCase):
         self.begin()
         self.fleet.restart("b", paused=True)
         self.assertIn("paused: 'b' (outside its training hours", self.night(USELESS))
-        self.assertRegex(self.remedy("paused"), "signet-retrain@j.*guest.hours.*round.withhold_days")
+        self.assertRegex(self.remedy("paused"), "the job's timer.*guest.hours.*round.withhold_days")
         self.fleet.restart("b")
         self.ends_well()
 
@@ -214,10 +214,52 @@ class Remedies(FleetCase):
         self.run_command(self.remedy("bad_run"))
         self.ends_well()
 
+    def test_a_second_job_gets_its_own_log(self):
+        self.begin(keys=True)
+        self.write_job(ALL, {"name": '"k.2"', "data.label": '"mood"', "round.agents": "1"})
+        said = self.night(FAILED)
+        self.assertIn("[data.paths]", self.fleet.agents["a"].text())
+        (line,) = re.findall(r'`(".*" = )"PATH"` into the table \[data.paths\] at the end of agent.toml', said)
+        write(self.fleet.path("moods.csv"), rows(1500, 4).replace("state", "mood"))
+        self.fleet.switch_off("a")
+        with open(self.fleet.path("a", "agent.toml"), "a", encoding="utf-8") as file:
+            file.write(f'[data.paths]\n{line}"{self.fleet.path("moods.csv")}"\n')
+        self.fleet.switch_on("a")
+        self.fleet.ask("start", "job.toml", "--rounds", "100000000")
+        self.assertEqual([one["remedy"] for one in self.fleet.health("k.2")["problems"] if one["remedy"]],
+                         ["Wait for the result of run 3, which has begun."])
+        self.fleet.ask("stop")
+        self.night()
+        self.assertTrue(self.fleet.health("k.2")["healthy"])
+
+    def test_a_dead_board_is_given_up_job_by_job(self):
+        self.begin(log_of_b=rows(600, 1) + RARE)
+        self.train(ALL, REGRESSION, {"name": '"levels"', "round.agents": "2"})
+        self.fleet.switch_off("b")
+        (of_levels,) = self.fleet.health("levels")["problems"]
+        self.assertNotIn("party", of_levels["remedy"] + self.run_command(f"`{of_levels['command']}`"))
+        self.assertTrue(self.fleet.health("levels")["healthy"])
+        self.assertIn("the class 'party'", self.run_command(self.remedy("absent")))
+        self.assertTrue(self.fleet.health()["healthy"])
+
+    def test_models_that_most_boards_decline_are_examined_and_forced(self):
+        self.begin()
+        for is_healthy in True, False:
+            self.offer_weak(ALL, WEAK)
+            self.assertEqual(self.fleet.health()["healthy"], is_healthy)
+        force, look = re.findall("`signet .*?`", self.remedy("declined"))
+        self.assertRegex(self.run_command(look), "a, run 3: it is worse")
+        self.run_command(force)
+        self.assertEqual(self.states(), dict.fromkeys("ab", ("current", "3")))
+        self.assertTrue(self.fleet.health()["healthy"])
+
     def test_a_first_run_gets_its_boards_and_a_useless_one_another_job(self):
-        self.open("a")
+        self.open("a", moves_date=True)
         self.write_job(ALL, TOO_SLOW, {"seed": "2"})
         self.fleet.ask("start", "job.toml")
+        wait_for("the run to wait", lambda: "waits for boards" in self.fleet.health()["text"], 0.05)
+        self.assertTrue(self.fleet.health()["healthy"])
+        self.fleet.calendar.pass_days(60 / 86400)
         remedy = self.remedy("waits_for_boards")
         wait_for("the board that is there", lambda: "\na " in self.run_command(remedy), 0.05)
         self.add("b")
@@ -252,7 +294,9 @@ class Remedies(FleetCase):
         header, *lines = rows(1500, 3).splitlines()
         self.add("b", text="\n".join([header, *(line.replace(",", "e4,", 1) for line in lines)]) + "\n")
         self.train(ALL)
+        self.train(ALL, {"name": '"other"', "data.features": '["level"]'})
         self.assertRegex(self.run_command(self.remedy("odd_data")), r"\nb .*'u'")
+        self.write_job(ALL)
         write(self.fleet.log("b"), rows(1500, 3))
         os.utime(self.fleet.log("b"), (time.time() - 5.5 * 86400,) * 2)
         self.night()

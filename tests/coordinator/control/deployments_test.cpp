@@ -2,9 +2,11 @@
 
 #include "coordinator/control/job_health.hpp"
 #include "coordinator/control/model_answers.hpp"
+#include "coordinator/control/rollback.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/control/saved_deployments.hpp"
 #include "coordinator/deployment/withholding.hpp"
+#include "core/base/text.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 #include "tests/support/catch.hpp"
 
@@ -270,16 +272,16 @@ struct GoodFleet : Fleet {
 
 TEST_CASE("a job's health names the boards that do not get its models", "[deployments]") {
   GoodFleet fleet;
-  CHECK(fleet.problems().empty());
   for (std::uint64_t run = 2; run <= 4; ++run) {
-    CHECK(fleet.problems().empty());
+    CHECK(fleet.health().healthy);
     fleet.offer(run);
     for (int report = 0; report < 2; ++report) fleet.answer("a", OfferOutcome::Declined, 1);
   }
   fleet.answer("b", OfferOutcome::Failed, 1);
   fleet.pass(std::chrono::minutes(59));
-  CHECK(fleet.problems() == "the model was not taken: 'b'");
-  CHECK(fleet.health().problems.back().kind == Problem::Declined);
+  CHECK(fleet.remedies() == Names{"sudo journalctl -u signet-agent"});
+  CHECK(fleet.health().text.ends_with(
+      "the model was not taken: 'b'; several models in a row were declined: 'a'"));
   CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
   for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 4);
   fleet.pass(std::chrono::minutes(1));
@@ -288,6 +290,146 @@ TEST_CASE("a job's health names the boards that do not get its models", "[deploy
   CHECK(fleet.problems().empty());
   fleet.answer("c", OfferOutcome::Declined, 0);
   CHECK(fleet.problems() == "no model: 'c'");
+}
+
+/// Its boards are offered a good run each night, and the job is overdue after two days.
+struct NightlyFleet : GoodFleet {
+  void start() {
+    set_schedule("room",
+                 {.overdue_after_s = 172'800, .started = calendar, .last_offer = record().last_id});
+  }
+  /// The `declining` boards keep the model of run 1.
+  void good_night(const Names& declining = {}) {
+    start();
+    REQUIRE(night(run_of({"a", "b", "c"})).empty());
+    offer(runs.size(), {}, false, true);
+    for (const std::string& board : Names{"a", "b", "c"}) {
+      const bool declines = std::ranges::count(declining, board) > 0;
+      answer(board, declines ? OfferOutcome::Declined : OfferOutcome::Taken,
+             declines ? 1 : runs.size());
+    }
+  }
+  /// The health line after the name of the last good run.
+  std::string line() const {
+    const std::string text = health().text;
+    return text.substr(text.find(')') + 1);
+  }
+};
+
+TEST_CASE("a job needs attention if most of its boards have declined two offers in a row",
+          "[deployments]") {
+  NightlyFleet fleet;
+  fleet.good_night({"a", "b"});
+  CHECK(fleet.line() == "; 3 boards connected");
+  SECTION("one of three") {
+    fleet.good_night({"a"});
+    CHECK(fleet.line() == "; several models in a row were declined: 'a'; 3 boards connected");
+    CHECK(fleet.remedies().empty());
+  }
+  SECTION("two of three") {
+    fleet.good_night({"a", "b"});
+    CHECK(fleet.problems() == "several models in a row were declined: 'a', 'b'");
+    CHECK(fleet.remedies() == Names{"signet models"});
+    const std::string remedy = fleet.health().problems.at(0).remedy;
+    CHECK(remedy.starts_with("Check the newest rows"));
+    CHECK(remedy.find("`signet deploy 3 --force a b`") != std::string::npos);
+  }
+  fleet.good_night();
+  CHECK(fleet.line() == "; 3 boards connected");
+}
+
+TEST_CASE("a rollback follows from the models in use", "[deployments]") {
+  const std::string overdue = "; no run has begun for 4 days";
+  NightlyFleet fleet;
+  fleet.good_night();
+  fleet.pass(std::chrono::days(3));
+  SECTION("all boards decline it, also twice") {
+    for (int offer = 0; offer < 2; ++offer) {
+      fleet.offer(1);
+      for (const char* board : {"a", "b", "c"}) fleet.answer(board, OfferOutcome::Declined, 2);
+      CHECK(fleet.line() == overdue);
+    }
+  }
+  SECTION("one board tries it") {
+    fleet.offer(1, {"a"}, true);
+    fleet.answer("a", OfferOutcome::Taken, 1);
+    CHECK(fleet.line() == ", but rolled back to run 1 on 'a'" + overdue);
+    fleet.offer(2, {"a"}, true);
+    fleet.answer("a", OfferOutcome::Taken, 2);
+    CHECK(fleet.line() == overdue);
+  }
+  SECTION("all boards take it, until a run begins") {
+    fleet.offer(1, {}, true);
+    for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 1);
+    CHECK(fleet.line() == ", but rolled back to run 1 on 'a', 'b'" + overdue);
+    fleet.answer("c", OfferOutcome::Taken, 1);
+    CHECK(fleet.line() == ", but rolled back to run 1; 3 boards connected");
+    fleet.start();
+    fleet.pass(std::chrono::days(4));
+    CHECK(fleet.line() == ", but rolled back to run 1" + overdue);
+    CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
+  }
+}
+
+TEST_CASE("a schedule of 0.8 keeps its meaning", "[deployments]") {
+  NightlyFleet fleet;
+  fleet.good_night();
+  fleet.offer(1, {}, true);
+  for (const char* board : {"a", "b", "c"}) fleet.answer(board, OfferOutcome::Taken, 1);
+  // That release has no start while the age is suspended.
+  const bool is_suspended = GENERATE(true, false);
+  fleet.set_schedule("room",
+                     {.overdue_after_s = 60, .started = is_suspended ? 0 : 5, .last_offer = 777});
+  std::string text = deployments_text(fleet.record());
+  replace_all(text, ",\"last_offer\":777", "");
+  replace_all(text, ", \"last_offer\": 777", "");
+  REQUIRE(text.find("777") == std::string::npos);
+  const auto record = read_deployments(text);
+  REQUIRE(record);
+  const Deployments older(*record);
+  CHECK(find_rollback(older, "room").suspends_age() == is_suspended);
+  CHECK(older.schedule("room").started == (is_suspended ? fleet.calendar : 5));
+}
+
+TEST_CASE("the wait of a first run needs attention after a minute", "[deployments]") {
+  const std::vector<RunResult> runs{
+      {.id = "1", .job = "room", .state = RunStatus::Waiting, .time = 500}};
+  const auto health = [&](std::int64_t time) {
+    return job_health({Fleet(), Connections(), runs, {}, {}, time}).at(0);
+  };
+  CHECK(health(559).healthy);
+  CHECK(health(559).problems.at(0).remedy.empty());
+  CHECK_FALSE(health(560).healthy);
+  CHECK(health(560).problems.at(0).command == "signet agents");
+}
+
+TEST_CASE("no remedy asks for a new run while one trains", "[deployments]") {
+  GoodFleet fleet;
+  fleet.runs.push_back({.id = "2", .job = "room", .state = RunStatus::Failed, .time = 200});
+  StatusAnswer status;
+  status.id = "3";
+  status.state = RunStatus::Collecting;
+  const auto problem_beside = [&](const std::string& job) {
+    status.job = job;
+    return job_health({fleet, fleet.connections, fleet.runs, status, {}, 300}).at(0).problems.at(0);
+  };
+  CHECK(problem_beside("another job").remedy.find("start the job again") != std::string::npos);
+  const JobProblem retried = problem_beside("room");
+  CHECK(retried.remedy + retried.command == "Wait for the result of run 3, which has begun.");
+  CHECK(retried.needs_action);
+}
+
+TEST_CASE("the remedy for a dead board gives up no class of another job", "[deployments]") {
+  GoodFleet fleet;
+  fleet.add_run({"load", {2, 100}, {{"a", {}}, {"c", {}}}, {"a", "c"}}, true);
+  fleet.runs.push_back({.id = "2", .job = "load", .state = RunStatus::Done, .good = true});
+  fleet.connections.close("c");
+  const auto jobs = job_health({fleet, fleet.connections, fleet.runs, {}, {}, 100});
+  const JobProblem &of_load = jobs.at(0).problems.at(0), &of_room = jobs.at(1).problems.at(0);
+  CHECK(of_load.remedy.ends_with("If it is gone for good, run"));
+  CHECK(of_load.command == "signet forget --job=load c");
+  CHECK(of_room.remedy.ends_with("give up the class 'clog' with"));
+  CHECK(of_room.command == "signet forget c");
 }
 
 TEST_CASE("the remedy of an unmeasured class names the board that was away", "[deployments]") {
