@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/runs_tables.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
@@ -66,27 +67,27 @@ std::string health_line(const JobHealth& job) {
 }
 
 std::vector<std::string> remedy_lines(const JobHealth& job) {
-  const char* sudo = environment_variable("SUDO_USER").empty() ? "" : "sudo ";
+  const bool needs_sudo = !environment_variable("SUDO_USER").empty();
   std::vector<std::string> lines;
-  for (const JobProblem& one : job.problems)
-    if (!one.remedy.empty())
-      lines.push_back(one.command.empty()
-                          ? one.remedy
-                          : fmt::format("{}: `{}{}`", one.remedy,
-                                        one.command.starts_with("signet ") ? sudo : "",
-                                        one.command));
+  for (const JobProblem& one : job.problems) {
+    if (one.remedy.empty()) continue;
+    lines.push_back(one.remedy + (one.command.empty() ? "" : ": `" + one.command + "`"));
+    if (needs_sudo) replace_all(lines.back(), "`signet ", "`sudo signet ");
+  }
   return lines;
 }
 
 void add_result_summary(const RunResult& run, TextTable& table) {
-  // Adapted models report no balanced accuracy.
-  const bool is_adapted = run.adapted.known() && !run.score.balanced_accuracy;
-  std::string text = score_text(is_adapted ? run.adapted : run.score, run.targets);
-  if (is_adapted) text += ", adapted";
+  std::string text = result_in_use_text(run);
   if (run.trivial.known()) text += "; trivial answer " + score_figure(run.trivial, run.targets);
   if (run.is_untested) text = "untested, because all held-out samples have one class";
   table.add({"result", text}, shown_if(run.score.known()));
-  table.add({"weakest", weakest_text(run.weakest)}, shown_if(run.weakest.recall.has_value()));
+  const auto add = [&table](const char* label, const std::string& finding) {
+    table.add({label, finding}, shown_if(!finding.empty()));
+  };
+  add("false alarms", false_alarms_text(run.false_alarms, run.adapted.known()));
+  add("weakest", weakest_text(run.weakest, Audience::Terminal));
+  add("new classes", new_classes_text(run.new_classes));
   for (const std::string& warning : run.warnings) table.add({"warning", warning});
 }
 

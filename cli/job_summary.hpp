@@ -24,7 +24,7 @@ std::vector<std::string> remedy_lines(const JobHealth& job);
 /// Returns the run whose result it has added, which most boards use; "" if there is none.
 std::string add_job_summary(const JobHealth& job, const FleetModels& fleet, TextTable& table);
 
-/// One result beside the trivial answer: that of the boards' own models, if they have adapted any.
+/// For a terminal: the result of the models in use beside the trivial answer, and what they find.
 void add_result_summary(const RunResult& run, TextTable& table);
 
 }  // namespace signet

@@ -13,6 +13,7 @@
 #include "cli/board_models.hpp"
 #include "cli/job_summary.hpp"
 #include "cli/runs_tables.hpp"
+#include "cli/wrapping.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/protocol.hpp"
@@ -88,7 +89,9 @@ class WaitReport {
     logged_ = status.waiting;
     due_ = now + kAgainAfter;
     progress_.clear();
-    log_info("run {}: {}", status.id, logged_);
+    const std::string text = "run " + status.id + ": " + logged_;
+    const std::size_t width = stderr_is_terminal() ? terminal_columns() : text.size();
+    for (const std::string& line : wrapped(text, width)) log_info("{}", line);
   }
 
  private:
@@ -167,10 +170,21 @@ std::string await_boards(const Asked& asked, const std::string& id) {
   return "";
 }
 
-/// The run's warnings and slow boards, and its job's health if the coordinator still answers.
+/// What a classifier finds.
+std::string finding_lines(const RunResult& run) {
+  const auto line = [](const char* start, const std::string& finding) {
+    return finding.empty() ? "" : start + finding + "\n";
+  };
+  return line("its false alarms are ", false_alarms_text(run.false_alarms, run.adapted.known())) +
+         line("its weakest class is ", weakest_text(run.weakest, stdout_audience())) +
+         line(run.new_classes.size() == 1 ? "it has the new class " : "it has the new classes ",
+              new_classes_text(run.new_classes));
+}
+
+/// The run's findings, warnings and slow boards, and its job's health if the coordinator still
+/// answers.
 std::string closing_lines(const Asked& asked, const RunResult& run) {
-  std::string text;
-  if (run.weakest.recall) text += "its weakest class is " + weakest_text(run.weakest) + "\n";
+  std::string text = finding_lines(run);
   for (const std::string& line : run.warnings) text += "warning: " + line + "\n";
   for (const std::string& line : run.slow_boards) text += line + "\n";
   const auto coordinator = connect_to(asked);
@@ -197,13 +211,16 @@ std::string ending_text(const EndedRun& ended) {
   if (run.state == RunStatus::Failed) return "has failed: " + run.ended;
   if (run.state != RunStatus::Done) return "was stopped";
   if (run.model.empty()) return "is done, but has no model: " + run.ended;
-  const std::string result =
-      run.score.known() ? ": " + result_text(run) + (run.is_of_network ? " (network alone)" : "")
-                        : "";
+  const char* subject = run.is_of_network ? " (network alone)" : "";
+  const std::string result = run.score.known() ? ": " + result_in_use_text(run) + subject : "";
   if (!run.withheld.empty()) return "is done, but its model is withheld";
   if (run.good) return "is done" + result;
   return "is done, but its model is not clearly better than the trivial answer" + result +
          " against " + score_figure(run.trivial, run.targets);
+}
+
+std::string fitted(const std::string& lines, const TextLayout& layout) {
+  return layout.is_full() ? lines : wrapped_lines(lines, layout.width);
 }
 
 }  // namespace run_waiting_detail
@@ -222,8 +239,9 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const ExitCode shown = show_answer(
       asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n", id,
                                to_string(ended->result.state), code == ExitCode::Done)
-                 : fmt::format("run {} {}\n{}{}", id, ending_text(*ended), boards,
-                               closing_lines(briefly, ended->result)));
+                 : fitted(fmt::format("run {} {}\n{}{}", id, ending_text(*ended), boards,
+                                      closing_lines(briefly, ended->result)),
+                          asked.layout()));
   return code == ExitCode::Done ? shown : code;
 }
 

@@ -20,6 +20,21 @@ std::string or_dash(const std::string& text) {
   return text.empty() ? "-" : text;
 }
 
+/// Scripts read the result of the shared model.
+std::string result_text(const RunResult& run, const TextLayout& layout) {
+  if (!layout.is_full() || run.is_untested) return result_in_use_text(run);
+  return score_text(run.score, run.targets);
+}
+
+/// Such as those on odd data.
+std::string remark_lines(const RunResult& run) {
+  std::string text;
+  for (const BoardResult& board : run.boards)
+    if (!board.remark.empty())
+      text += board.name + " in run " + run.id + ": " + board.remark + "\n";
+  return text;
+}
+
 std::string worst_text(const RunResult& run) {
   if (run.worst_board.empty()) return "-";
   return run.worst_board + ": " + score_figure(run.worst, run.targets);
@@ -102,8 +117,10 @@ void add_settings(const RunResult& run, std::size_t column, Section& settings) {
 
 }  // namespace runs_tables_detail
 
-std::string result_text(const RunResult& run) {
-  return run.is_untested ? "untested" : score_text(run.score, run.targets);
+std::string result_in_use_text(const RunResult& run) {
+  if (run.is_untested) return "untested";
+  if (leads_with_adapted(run)) return score_text(run.adapted, run.targets) + ", adapted";
+  return score_text(run.score, run.targets);
 }
 
 std::string date_text(std::int64_t time) {
@@ -131,9 +148,9 @@ std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout
   std::string errors;
   for (const RunResult& run : runs) {
     table.add({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
-               detail::rounds_text(run), std::to_string(run.agents), result_text(run),
-               score_figure(run.trivial, run.targets), detail::worst_text(run),
-               detail::or_dash(detail::model_of(run))});
+               detail::rounds_text(run), std::to_string(run.agents),
+               detail::result_text(run, layout), score_figure(run.trivial, run.targets),
+               detail::worst_text(run), detail::or_dash(detail::model_of(run))});
     if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed)
       errors += "run " + run.id + ": " + run.ended + "\n";
     errors += detail::verdict_line(run);
@@ -161,7 +178,7 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
     add("continues run", [](const R& r) { return detail::or_dash(r.continued); });
   add("training time", [](const R& r) { return human_time(r.training_s); });
   add("voting rule", [](const R& r) { return detail::or_dash(r.rule); });
-  add("result", result_text);
+  add("result", [&layout](const R& r) { return detail::result_text(r, layout); });
   add("trivial answer", [](const R& r) { return score_text(r.trivial, r.targets); });
   detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
   for (std::size_t i = 0; i < runs.size(); ++i) {
@@ -181,7 +198,7 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
   // Long values, such as layers, would widen the columns of all results.
   table.add_lines(settings.text("keys that differ", layout) + detail::network_line(runs));
   for (const RunResult& run : runs) {
-    table.add_lines(detail::verdict_line(run));
+    table.add_lines(detail::verdict_line(run) + detail::remark_lines(run));
     if (!run.withheld.empty())
       table.add_lines("run " + run.id + " was withheld: " + run.withheld + "\n");
     if (!run.model.empty())

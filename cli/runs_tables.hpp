@@ -17,7 +17,7 @@ std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout
 /// differ.
 std::string comparison_table(std::span<const RunResult> runs, const TextLayout& layout);
 
-/// The figure with its unit, unless it tests nothing.
-std::string result_text(const RunResult& run);
+/// The result of the models that the boards get or adapt, with its unit, unless it tests nothing.
+std::string result_in_use_text(const RunResult& run);
 
 }  // namespace signet

@@ -67,15 +67,6 @@ std::string row_text(const TableRow& cells, std::span<const Place> places, std::
   return text;
 }
 
-std::string lines_text(const std::string& lines, const TextLayout& layout) {
-  if (layout.is_full()) return lines;
-  std::istringstream given(lines);
-  std::string text;
-  for (std::string line; std::getline(given, line);)
-    for (const std::string& part : wrapped(line, layout.width)) text += part + "\n";
-  return text;
-}
-
 }  // namespace text_table_detail
 
 TextTable::TextTable(std::vector<TextColumn> columns) : columns_(std::move(columns)) {
@@ -107,7 +98,7 @@ std::string TextTable::text(const TextLayout& layout) const {
   for (const Entry& entry : entries_) {
     if (!is_shown(entry.shown, layout)) continue;
     if (entry.cells.empty())
-      text += lines_text(entry.lines, layout);
+      text += layout.is_full() ? entry.lines : wrapped_lines(entry.lines, layout.width);
     else if (is_list_ && layout.is_full())
       text += table_row(entry.cells[0], entry.cells[1]);
     else

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/wrapping.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/run_list.hpp"
@@ -168,7 +169,17 @@ void add_idle(const StatusAnswer& s, TextTable& table) {
   table.add({"coordinator up for", human_time(s.uptime_s)}, Shown::Detail);
 }
 
-std::string agents_text(const StatusAnswer& s) {
+/// Only says what the run lacks. It may wait for one of the job's boards although it has enough.
+std::string brief_agents_text(const StatusAnswer& s) {
+  std::string text = fmt::format("{} ready", s.agents_ready);
+  if (s.state != RunStatus::Waiting) return text;
+  if (s.awaited_count > 0) text += fmt::format(", {} awaited", s.awaited_count);
+  if (s.agents_ready < s.agents_wanted) text += fmt::format(", {} needed", s.agents_wanted);
+  return text;
+}
+
+std::string agents_text(const StatusAnswer& s, const TextLayout& layout) {
+  if (!layout.is_full()) return brief_agents_text(s);
   if (is_open(s.state))
     return fmt::format("{} live, {} ready, {} known, {} wanted", s.agents_live, s.agents_ready,
                        s.agents_known, s.agents_wanted);
@@ -176,7 +187,7 @@ std::string agents_text(const StatusAnswer& s) {
   return fmt::format("{} known", s.agents_known);
 }
 
-void add_progress(const StatusAnswer& s, TextTable& table) {
+void add_progress(const StatusAnswer& s, const TextLayout& layout, TextTable& table) {
   table.add({"job", s.job}, Shown::Detail);
   table.add({"run", shown_run(s)}, Shown::Detail);
   table.add({"state", shown_state(s)});
@@ -188,7 +199,7 @@ void add_progress(const StatusAnswer& s, TextTable& table) {
   add_unless_empty("PROBLEM", s.problem, table);
   // The health line has the present cause.
   if (s.jobs.empty()) add_unless_empty("WITHHELD", s.withheld, table);
-  table.add({"agents", agents_text(s)}, shown_if(is_open(s.state), Shown::Detail));
+  table.add({"agents", agents_text(s, layout)}, shown_if(is_open(s.state), Shown::Detail));
   if (s.withheld.empty())
     for (const std::string& line : s.slow_boards) table.add({"attendance", line});
   if (s.state == RunStatus::Collecting) table.add({"open round", shown_votes(s)}, Shown::Detail);
@@ -271,10 +282,20 @@ std::string status_table(const StatusAnswer& s, const TextLayout& layout,
     return table.text(layout);
   }
   if (is_brief) table.add_lines(s.serving ? "run " + s.id + " of " + s.job + "\n" : s.job + "\n");
-  add_progress(s, table);
+  add_progress(s, layout, table);
   if (is_brief && !has_result) add_result_summary(with_figures({}, s, {}), table);
   table.add_lines(result_details(s), Shown::Detail);
   return table.text(layout);
+}
+
+std::string agents_note(const StatusAnswer& s, std::span<const AgentAnswer> agents,
+                        const TextLayout& layout) {
+  const bool has_figures = std::ranges::any_of(
+      agents, [](const AgentAnswer& a) { return a.samples > 0 || has_holdout(a); });
+  if (layout.is_full() || !has_figures) return "";
+  const std::string run = s.serving ? "run " + s.id + " of " : "";
+  return wrapped_lines("the figures are those of " + run + "the job " + quoted_text(s.job) + "\n",
+                       layout.width);
 }
 
 std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout) {

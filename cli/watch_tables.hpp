@@ -17,5 +17,8 @@ std::string status_table(const StatusAnswer& status, const TextLayout& layout = 
 std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout = {});
 /// The same for agents of a state file, which contains their results, but not their votes.
 std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout = {});
+/// For a terminal, a line that says which run the figures of these tables describe; otherwise "".
+std::string agents_note(const StatusAnswer& status, std::span<const AgentAnswer> agents,
+                        const TextLayout& layout);
 
 }  // namespace signet

@@ -45,4 +45,12 @@ std::vector<std::string> wrapped(const std::string& text, std::size_t width) {
   return lines;
 }
 
+std::string wrapped_lines(const std::string& lines, std::size_t width) {
+  std::istringstream given(lines);
+  std::string text;
+  for (std::string line; std::getline(given, line);)
+    for (const std::string& part : wrapped(line, width)) text += part + "\n";
+  return text;
+}
+
 }  // namespace signet

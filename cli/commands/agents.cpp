@@ -23,13 +23,16 @@ Result<std::string> running_agents(const CoordinatorLink& coordinator, const Ask
   if (asked.json) return agents_json(agents);
   const auto status = coordinator.ask(status_question(), read_status);
   if (!status) return status.error();
-  return is_open(status->state) ? agents_table(agents, asked.layout())
-                                : saved_agents_table(agents, asked.layout());
+  const TextLayout layout = asked.layout();
+  const std::string table =
+      is_open(status->state) ? agents_table(agents, layout) : saved_agents_table(agents, layout);
+  return table + agents_note(*status, agents, layout);
 }
 
 std::string saved_agents(const SavedRun& run, const Asked& asked) {
-  return asked.json ? agents_json(run.agents, AnswerOf::StateFile)
-                    : saved_agents_table(run.agents, asked.layout());
+  if (asked.json) return agents_json(run.agents, AnswerOf::StateFile);
+  const TextLayout layout = asked.layout();
+  return saved_agents_table(run.agents, layout) + agents_note(run.status, run.agents, layout);
 }
 
 ExitCode run_agents(const Asked& asked) {

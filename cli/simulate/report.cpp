@@ -19,12 +19,12 @@ std::string result_file(const SimulateReport& r) {
   return r.files.paths.empty() ? "" : r.files.paths.front();
 }
 
-std::string judged_rows(const SimulateReport& r) {
+std::string judged_rows(const SimulateReport& r, Audience audience) {
   const Quality& quality = r.trace.quality;
   return (quality.score.loss ? result_row(quality) + subject_rows(quality, result_file(r))
                              : table_row("test accuracy", r.held_out ? "too few held-out samples"
                                                                      : "no test data")) +
-         quality_rows(quality) + last_model_row(r.trace.last, quality);
+         quality_rows(quality, audience) + last_model_row(r.trace.last, quality);
 }
 
 /// Boards of a private job send no loss.
@@ -89,11 +89,11 @@ Json json_row(const TraceRow& row) {
 
 }  // namespace
 
-std::string simulate_table(const SimulateReport& r) {
+std::string simulate_table(const SimulateReport& r, Audience audience) {
   const Trace& t = r.trace;
   return table_row("method",
                    fmt::format("{}, {} agents, {} parameters", r.method, r.agents, r.dimension)) +
-         judged_rows(r) + loss_or_privacy_row(r) +
+         judged_rows(r, audience) + loss_or_privacy_row(r) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", t.rounds,
                                          human_time(r.seconds), r.rounds_per_second())) +
          (t.carry_from

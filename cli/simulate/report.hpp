@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/simulate/simulate_export.hpp"
+#include "coordinator/console/quality_rows.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "simulation/comparison.hpp"
 #include "simulation/trace.hpp"
@@ -33,7 +34,7 @@ struct SimulateReport {
 };
 
 /// As a table for people.
-std::string simulate_table(const SimulateReport& report);
+std::string simulate_table(const SimulateReport& report, Audience audience);
 /// One JSON object. Unknown and infinite values are null.
 /// `rows`: include each round.
 std::string simulate_json(const SimulateReport& report, bool rows);

@@ -95,7 +95,8 @@ class Watcher {
 };
 
 ExitCode tell(const SimulateCommand& command, const SimulateReport& report) {
-  const ExitCode shown = print_out(simulate_table(report)) ? ExitCode::Done : ExitCode::Other;
+  const std::string table = simulate_table(report, stdout_audience());
+  const ExitCode shown = print_out(table) ? ExitCode::Done : ExitCode::Other;
   if (!command.json_file) return shown;
   const std::string json = simulate_json(report, command.rows);
   if (auto written = write_file_atomically(*command.json_file, view_bytes(json)); !written)

@@ -66,7 +66,7 @@ ExitCode report_end(const Run& run, const Training& training, const Traffic& tra
   else if (report.rounds > 0 && results.ending().how != StoredEnding::How::Open)
     report.model_path = export_path(run.config, run.job);
   if (const auto memory = resident_memory()) report.memory_peak_bytes = memory->peak;
-  std::fputs(report_table(report).c_str(), stdout);
+  std::fputs(report_table(report, stdout_audience()).c_str(), stdout);
   std::fflush(stdout);
   if (run.options.json_file)
     if (auto written = write_report(*run.options.json_file, report,

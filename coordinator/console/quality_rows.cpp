@@ -7,6 +7,8 @@
 
 #include "coordinator/console/progress.hpp"
 #include "core/base/text.hpp"
+#include "core/data/names.hpp"
+#include "core/platform/terminal.hpp"
 
 namespace signet {
 namespace quality_rows_detail {
@@ -24,6 +26,10 @@ std::string with_rms(const ModelScore& score, const Quality& q) {
   const std::string text = score_text(score, q.targets);
   const auto rms = score.rms_error();
   return score.mean_error && rms ? text + ", RMS " + human_error(*rms) : text;
+}
+
+std::string row_unless_empty(const char* label, const std::string& text) {
+  return text.empty() ? "" : table_row(label, text);
 }
 
 std::string rare_row(const RareClass& rare) {
@@ -67,10 +73,28 @@ std::string score_text(const ModelScore& score, const std::vector<std::string>& 
   return "RMS error " + human_error(std::sqrt(*score.loss)) + unit;
 }
 
-std::string weakest_text(const WeakestClass& weakest) {
-  if (!weakest.recall) return "";
-  return fmt::format("'{}': recall {:.1f} %{}", weakest.name, 100 * *weakest.recall,
-                     weakest.on_trained_rows ? " (on trained rows)" : "");
+Audience stdout_audience() {
+  return stdout_is_terminal() ? Audience::Terminal : Audience::Pipe;
+}
+
+std::string weakest_text(const WeakestClass& weakest, Audience audience) {
+  if (!weakest.recall || (weakest.all_are_found && audience == Audience::Terminal)) return "";
+  return fmt::format("'{}': recall {:.1f} %{}{}", weakest.name, 100 * *weakest.recall,
+                     weakest.on_trained_rows ? " (on trained rows)" : "",
+                     weakest.boards > 0 ? ", measured on " + counted(weakest.boards, "board") : "");
+}
+
+std::string false_alarms_text(const FalseAlarms& alarms, bool adapts) {
+  if (!alarms.in_1000) return "";
+  const bool would_round_to_none = *alarms.in_1000 > 0 && *alarms.in_1000 < 0.1;
+  std::string text = would_round_to_none ? "under 0.1" : fmt::format("{:.1f}", *alarms.in_1000);
+  text += " in 1,000 held-out samples of '" + alarms.normal_class + "'";
+  if (alarms.samples < 1000) text += ", measured on only " + std::to_string(alarms.samples);
+  return adapts ? text + " (before the boards adapt the model)" : text;
+}
+
+std::string new_classes_text(const std::vector<std::string>& classes) {
+  return classes.empty() ? "" : names_text(classes) + ", which the last good run lacked";
 }
 
 std::string result_row(const Quality& q, const std::string& note) {
@@ -105,7 +129,8 @@ std::string warning_rows(const Quality& q) {
   return rows;
 }
 
-std::string quality_rows(const Quality& q) {
+std::string quality_rows(const Quality& q, Audience audience) {
+  using quality_rows_detail::row_unless_empty;
   using quality_rows_detail::score_row;
   const std::string adapted =
       "on held-out samples; adapted on " + counted(q.adapted_boards, "board");
@@ -116,7 +141,9 @@ std::string quality_rows(const Quality& q) {
       !q.score.accuracy && boards.better > 0 && boards.better < boards.judged)
     rows += table_row("better than trivial",
                       fmt::format("on {} of {} boards", boards.better, boards.judged));
-  if (q.weakest.recall) rows += table_row("weakest class", weakest_text(q.weakest));
+  rows += row_unless_empty("false alarms", false_alarms_text(q.false_alarms, q.adapted.known())) +
+          row_unless_empty("weakest class", weakest_text(q.weakest, audience)) +
+          row_unless_empty("new classes", new_classes_text(q.new_classes));
   for (const RareClass& rare : q.rare_classes) rows += quality_rows_detail::rare_row(rare);
   return rows + warning_rows(q);
 }

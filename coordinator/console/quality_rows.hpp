@@ -17,8 +17,19 @@ std::string score_text(const ModelScore& score, const std::vector<std::string>& 
 /// Only the figure of that text, for columns.
 std::string score_figure(const ModelScore& score, const std::vector<std::string>& targets);
 
-/// Such as "'clog': recall 96.7 % (on trained rows)"; "" if no class was measured.
-std::string weakest_text(const WeakestClass& weakest);
+/// Who reads a result. A terminal leaves out what says nothing, and a pipe keeps all rows.
+enum class Audience { Pipe, Terminal };
+/// That of the standard output.
+Audience stdout_audience();
+
+/// Such as "'clog': recall 96.7 % (on trained rows), measured on 1 board"; "" if no class was
+/// measured, and on a terminal if the model finds all classes.
+std::string weakest_text(const WeakestClass& weakest, Audience audience);
+/// Such as "1.5 in 1,000 held-out samples of 'normal'"; "" without a normal class. `adapts`: the
+/// boards use copies of their own, which these figures do not describe.
+std::string false_alarms_text(const FalseAlarms& alarms, bool adapts);
+/// Such as "'baering', which the last good run lacked"; "" for none.
+std::string new_classes_text(const std::vector<std::string>& classes);
 
 /// The result and who has measured it; `note` follows. Needs a result.
 std::string result_row(const Quality& quality, const std::string& note = "");
@@ -29,8 +40,9 @@ std::string subject_rows(const Quality& quality, const std::string& file);
 /// The trivial answer.
 std::string trivial_row(const Quality& quality);
 std::string warning_rows(const Quality& quality);
-/// The adapted models, the trivial answer, the start, the worst board, rare classes and warnings.
-std::string quality_rows(const Quality& quality);
+/// The adapted models, the trivial answer, the start, the worst board, false alarms, single classes
+/// and warnings.
+std::string quality_rows(const Quality& quality, Audience audience = Audience::Pipe);
 /// An earlier model that is better than the last one; "" for none. Its round is 0 if unknown.
 std::string best_row(const std::optional<KeptModel>& best, const Quality& quality);
 

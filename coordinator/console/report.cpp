@@ -47,11 +47,11 @@ std::string model_text(const FinalReport& r) {
 
 }  // namespace
 
-std::string report_table(const FinalReport& r) {
+std::string report_table(const FinalReport& r, Audience audience) {
   const RunSummary& s = r.summary;
   std::string slow;
   for (const std::string& line : r.slow_boards) slow += table_row("slow board", line);
-  return table_row("ended", s.why) + judged_row(r) + quality_rows(r.quality) +
+  return table_row("ended", s.why) + judged_row(r) + quality_rows(r.quality, audience) +
          last_model_row(r.last, r.quality) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", r.rounds,
                                          human_time(s.elapsed_s), r.rounds_per_second())) +

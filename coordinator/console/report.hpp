@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "coordinator/console/quality_rows.hpp"
 #include "coordinator/results/exported_model.hpp"
 #include "coordinator/round/evaluation/holdout_result.hpp"
 #include "coordinator/round/events.hpp"
@@ -53,7 +54,7 @@ struct FinalReport {
   }
 };
 
-std::string report_table(const FinalReport& report);
+std::string report_table(const FinalReport& report, Audience audience = Audience::Pipe);
 /// One JSON object; docs/formats.md lists the keys. Unknown values are null.
 std::string report_json(const FinalReport& report);
 /// The run id in such an object; "" if the text is invalid, or from a release without it.

@@ -1,5 +1,6 @@
 #include "cli/watch_tables.hpp"
 
+#include "cli/runs_tables.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/catch.hpp"
 
@@ -97,6 +98,62 @@ TEST_CASE("the status names the rule, the worst board, classes and columns", "[c
             {"done (the coordinator is idle)\n", "votes with a carry\n", "76.47 %  (3 boards)\n",
              "cellar: 40.24 %\n", "70.83 %  (96 samples); most often confused with: empty\n",
              "cellar: 'heat' is around 15, elsewhere 20\n"}) == "");
+}
+
+TEST_CASE("a terminal gets no weakest class if all are found, but a pipe does", "[cli]") {
+  StatusAnswer status;
+  status.state = RunStatus::Done;
+  status.quality.score.accuracy = 1;
+  status.quality.weakest = {.name = "leak", .recall = 1, .boards = 2, .all_are_found = true};
+  status.quality.false_alarms = {.normal_class = "ok", .in_1000 = 0.04, .samples = 25'000};
+  status.quality.new_classes = {"laek"};
+  const std::string brief = status_table(status, {100}), full = status_table(status);
+  for (const std::string& table : {brief, full})
+    CHECK(words_missing(table, {"under 0.1 in 1,000 held-out samples of 'ok'\n",
+                                "'laek', which the last good run lacked\n"}) == "");
+  CHECK(brief.find("weakest") == std::string::npos);
+  CHECK(words_missing(full, {"'leak': recall 100.0 %, measured on 2 boards\n"}) == "");
+
+  status.quality.weakest = {.name = "leak", .recall = 1, .boards = 1};
+  status.quality.false_alarms = {.normal_class = "ok", .in_1000 = 12.5, .samples = 80};
+  CHECK(words_missing(status_table(status, {100}),
+                      {"'leak': recall 100.0 %, measured on 1 board\n",
+                       "12.5 in 1,000 held-out samples of 'ok', measured on only 80\n"}) == "");
+}
+
+TEST_CASE("terminals lead with the error of the adapted models, and pipes with the shared one",
+          "[cli]") {
+  StatusAnswer status;
+  status.state = RunStatus::Done;
+  status.quality.boards = 3;
+  status.quality.targets = {"kw"};
+  status.quality.score = {.loss = 1, .mean_error = 0.625};
+  status.quality.adapted = {.loss = 1, .mean_error = 0.375};
+  const std::vector runs{with_figures({"1"}, status, {})};
+  for (const std::string& table :
+       {status_table(status, {200}), runs_table(runs, {200}), comparison_table(runs, {200})}) {
+    CHECK(words_missing(table, {"mean error 0.375 kw, adapted"}) == "");
+    CHECK(table.find("0.625") == std::string::npos);
+  }
+  for (const std::string& table : {runs_table(runs, {}), comparison_table(runs, {})})
+    CHECK(words_missing(table, {"mean error 0.625 kw"}) == "");
+}
+
+TEST_CASE("a terminal counts the board that a run waits for, and names the job of the figures",
+          "[cli]") {
+  StatusAnswer status;
+  status.id = "4";
+  status.job = "load";
+  status.serving = true;
+  status.state = RunStatus::Waiting;
+  status.agents_live = status.agents_ready = status.agents_known = status.agents_wanted = 2;
+  status.awaited_count = 1;
+  CHECK(words_missing(status_table(status, {80}), {"  2 ready, 1 awaited\n"}) == "");
+  std::vector<AgentAnswer> agents(1);
+  CHECK(agents_note(status, agents, {80}).empty());
+  agents[0].samples = 900;
+  CHECK(agents_note(status, agents, {80}) == "the figures are those of run 4 of the job 'load'\n");
+  CHECK(agents_note(status, agents, {}).empty());
 }
 
 TEST_CASE("the table of agents has a line for each agent, with aligned columns", "[cli]") {

@@ -46,7 +46,7 @@ class Figures(FleetCase):
         self.assertLess(int(offered["round"]), 1500)
         self.assertIn(f"the run chooses the model of round {offered['round']}, because it has the best result",
                       self.fleet.coordinator.text())
-        self.assertIn(f"mean error {error:.4g}", printed)
+        self.assertIn(f"mean error {in_use['mean_error']:.4g} y, adapted", printed)
         for _ in "before", "after a restart":
             status, run = self.fleet.ask("status"), self.fleet.ask("runs", "1")["runs"][0]
             self.assertEqual(status["quality"]["evaluated_round"], int(offered["round"]))

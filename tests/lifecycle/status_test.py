@@ -5,15 +5,18 @@
 
 import contextlib
 import os
+import random
+import re
 import subprocess
 import sys
 import termios
 
 from processes import clean_environment, wait_for
-from retrained_fleet import content
-from retraining_test import ENDLESS, FAILED, REGRESSION, SHORT_WAIT, USELESS, FleetCase, main
+from retrained_fleet import content, write
+from retraining_test import ENDLESS, FAILED, REGRESSION, SHORT_WAIT, USELESS, WEAK, FleetCase, main
 
 WEEKLY = ("--overdue-after", "8d")
+LIST_TIMERS = "systemctl list-timers --all 'signet-retrain@*'"
 
 
 class Timers(FleetCase):
@@ -37,7 +40,7 @@ class Timers(FleetCase):
         self.restart_coordinator()
         self.assertFalse(self.is_overdue_after(7.9))
         self.assertTrue(self.is_overdue_after(0.2))
-        self.assertRegex(self.fleet.signet("status").stdout, r"(?s)j needs attention.*signet-retrain@j\.timer")
+        self.assertRegex(self.fleet.signet("status").stdout, f"(?s)j needs attention.*{re.escape(LIST_TIMERS)}")
         self.train(options=("--overdue-after", "0"))
         self.assertFalse(self.is_overdue_after(40))
 
@@ -46,6 +49,7 @@ class Timers(FleetCase):
         for _ in range(2):
             self.train(options=WEEKLY)
         self.fleet.ask("deploy", "1", "--force")
+        self.await_state("a", "current")
         self.restart_coordinator()
         self.assertFalse(self.is_overdue_after(40))
         self.assertIn("(run 2), but rolled back to run 1", self.fleet.health()["text"])
@@ -56,6 +60,19 @@ class Timers(FleetCase):
         self.fleet.ask("stop")
         wait_for("the job to be overdue", lambda: self.is_overdue_after(0), 0.1)
 
+    def test_neither_a_trial_nor_a_declined_rollback_hides_a_stopped_timer(self):
+        self.open("a", "b", moves_date=True)
+        self.offer_weak(WEAK, {"round.agents": "2"})
+        self.train({"round.agents": "2"}, options=WEEKLY)
+        self.assertTrue(self.is_overdue_after(9))
+        self.fleet.ask("deploy", "1")
+        self.assertEqual(self.states(), dict.fromkeys("ab", ("declined", "2")))
+        self.assertRegex(self.fleet.health()["text"], r"\(run 2\); no run has begun for 9 days$")
+        for run, named in ("1", ", but rolled back to run 1 on 'b'"), ("2", ""):
+            self.fleet.ask("deploy", run, "b", "--force")
+            self.await_state("b", "current")
+            self.assertIn(f"(run 2){named}; no run has begun", self.fleet.health()["text"])
+
     def test_a_retired_job_is_silent_and_returns_with_its_guards(self):
         needs_all = {"round.agents": "2", "round.retrain_share": '"all"', **SHORT_WAIT}
         self.open("a", "b", moves_date=True)
@@ -65,7 +82,7 @@ class Timers(FleetCase):
         model = content(self.fleet.model("a"))
         self.refuses("there is no job 'other'", "retire", "other")
         for job in "typo", "j":
-            self.assertIn(f"signet-retrain@{job}.timer", self.fleet.signet("retire", job).stdout)
+            self.assertIn(LIST_TIMERS, self.fleet.signet("retire", job).stdout)
         self.restart_coordinator()
         self.assertEqual((self.fleet.ask("status")["jobs"], self.fleet.models()), ([], {}))
         self.assertEqual((len(self.fleet.ask("runs")["runs"]), content(self.fleet.model("a"))), (2, model))
@@ -109,6 +126,37 @@ class Terminal(FleetCase):
         full, piped = self.screen(80, "status", "--full"), self.fleet.signet("status").stdout
         self.assertIn(self.fleet.path(), piped)
         self.assertEqual(*([line[:12] for line in text.splitlines()] for text in (full, piped)))
+        self.assertIn("the figures are those of run 2 of the job 'levels'", self.screen(80, "agents"))
+
+    def test_a_result_has_false_alarms_teachers_and_new_classes(self):
+        def log(seed, fault):
+            """One row in fifteen has the fault, and one normal row in a hundred looks like it."""
+            dice = random.Random(seed)
+            states = [fault if row % 15 == 0 else "ok" for row in range(6000)]
+            return "u,state\n" + "".join(
+                f"{dice.gauss(centres[state if dice.random() > 0.01 else fault], 1):.4f},{state}\n" for state in states)
+
+        centres = {"ok": 0, "leak": 20, "laek": -20}
+        self.open()
+        for board in "a", "b":
+            self.add(board, text=log(board, "leak"))
+        self.assertNotIn("new class", self.train({"round.agents": "2"}))
+        write(self.fleet.log("b"), log("b", "laek"))
+        self.fleet.await_boards()
+        said = self.screen(40, "start", "job.toml", "--wait")
+        self.assertLessEqual(max(map(len, said.splitlines())), 40, said)
+
+        (normal,) = [one for one in self.fleet.ask("status")["holdout_classes"] if one["name"] == "ok"]
+        alarms = 1000 * (1 - normal["accuracy"])
+        self.assertTrue(5 < alarms < 20, alarms)
+        self.fleet.coordinator.stop()
+        self.fleet.serve()
+        for text in said, self.screen(80, "status"), self.fleet.signet("status").stdout:
+            words = " ".join(text.split())
+            self.assertIn(f"{alarms:.1f} in 1,000 held-out samples of 'ok'", words)
+            self.assertRegex(words, r"'l..k': recall 100.0 %, measured on 1 board|'ok': recall 9.\.. %, measured on 2")
+            self.assertIn("'laek', which the last good run lacked", words)
+        self.assertNotIn("new class", self.train({"round.agents": "2"}))
 
 
 if __name__ == "__main__":

@@ -39,19 +39,21 @@ std::vector<ClassRecall> recalls_of(const BoardHoldouts& boards) {
   std::vector<ClassRecall> classes(
       boards.empty() ? 0 : boards.begin()->second.sums.class_samples.size());
   for (std::size_t label = 0; label < classes.size(); ++label) {
-    double sum = 0, count = 0;
+    double sum = 0;
     for (const auto& [name, board] : boards) {
       const HoldoutSums& sums = board.sums;
       const bool is_older = sums.recall_samples.empty();
       const double samples = (is_older ? sums.class_samples : sums.recall_samples)[label];
+      if (sums.class_samples[label] > 0) ++classes[label].held_out_boards;
       if (samples < kGroupMin) continue;
       // Boards count alike, so that none can outweigh the others by claiming more samples.
       sum += (is_older ? sums.class_correct : sums.recall_correct)[label] / samples;
-      ++count;
+      ++classes[label].board_count;
       if (classes[label].boards.size() < ClassRecall::kBoardsMax)
         classes[label].boards.push_back(name);
     }
-    if (count > 0) classes[label].recall = sum / count;
+    if (const auto count = static_cast<double>(classes[label].board_count); count > 0)
+      classes[label].recall = sum / count;
   }
   return classes;
 }

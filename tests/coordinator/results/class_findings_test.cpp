@@ -27,6 +27,79 @@ TEST_CASE("the weakest class is measured on trained rows unless ten are held out
   CHECK(findings({"clog"}, {}).weakest.name == "normal");
 }
 
+/// Three boards have all classes, and hold out these samples of them.
+Coverage coverage_of(const std::vector<ClassMistakes>& held_out) {
+  Coverage model{.boards = 3, .mistakes = held_out};
+  for (const char* name : {"idle", "ok", "leak"})
+    model.classes.push_back({name, 1.0, {"a", "b", "c"}, 3, 3});
+  return model;
+}
+
+Quality findings_in(const Coverage& model, const std::string& normal_class = "") {
+  Job job;
+  job.data.normal_class = normal_class;
+  Quality quality;
+  add_class_findings(job, model, quality);
+  return quality;
+}
+
+TEST_CASE("false alarms are those of the normal class, or of one with nine tenths of the samples",
+          "[coordinator][results]") {
+  const FalseAlarms usual = findings_in(coverage_of({{300, 30}, {3600, 9}, {100, 1}})).false_alarms;
+  CHECK(usual.normal_class == "ok");
+  CHECK(usual.in_1000.value_or(0) == Approx(2.5));
+  CHECK(usual.samples == 3600);
+
+  const Coverage mixed = coverage_of({{301, 30}, {3600, 9}, {100, 1}});
+  CHECK_FALSE(findings_in(mixed).false_alarms.in_1000);
+  CHECK(findings_in(mixed, "idle").false_alarms.in_1000.value_or(0) == Approx(30'000.0 / 301));
+  CHECK_FALSE(findings_in(mixed, "not a class").false_alarms.in_1000);
+
+  // The held-out samples may test nothing else, or hardly the normal class.
+  CHECK(findings_in(coverage_of({{}, {500, 2}, {}})).false_alarms.in_1000 == 4.0);
+  CHECK_FALSE(findings_in(coverage_of({{9, 1}, {500, 2}, {}}), "idle").false_alarms.in_1000);
+  CHECK_FALSE(findings_in(coverage_of({})).false_alarms.in_1000);
+}
+
+TEST_CASE("all classes are found only without a mistake on held-out samples of several boards",
+          "[coordinator][results]") {
+  Coverage model = coverage_of({{300, 0}, {30'000, 0}, {40, 0}});
+  CHECK(findings_in(model).weakest.all_are_found);
+  CHECK(findings_in(model).weakest.boards == 3);
+  SECTION("one board holds out a class") {
+    model.classes[2].held_out_boards = 1;
+    CHECK(findings_in(model).weakest.boards == 1);
+  }
+  SECTION("a class is measured on the trained rows of seven boards") {
+    model.mistakes[2].samples = 9;
+    model.classes[2].board_count = 7;
+    CHECK(findings_in(model).weakest.boards == 7);
+  }
+  SECTION("a class is not measured") {
+    model.mistakes[2] = {};
+    model.classes[2] = {"leak"};
+  }
+  SECTION("a class that is not named as the weakest has a mistake") {
+    model.mistakes[1].wrong = 1;
+  }
+  CHECK_FALSE(findings_in(model).weakest.all_are_found);
+}
+
+TEST_CASE("a class is new if the last good run of the same label lacked it",
+          "[coordinator][results]") {
+  const auto new_classes = [](const KnownClasses& earlier) {
+    Job job;
+    job.data.label_column = "state";
+    Quality quality;
+    add_new_classes(job, earlier, coverage_of({}), quality);
+    return quality.new_classes;
+  };
+  CHECK(new_classes({"state", {{"ok"}, {"Leak"}, {"idle"}}}) == std::vector<std::string>{"leak"});
+  CHECK(new_classes({"state", {{"ok"}, {"leak"}, {"idle"}, {"gone"}}}).empty());
+  CHECK(new_classes({"mood", {{"good"}}}).empty());
+  CHECK(new_classes({"state"}).empty());
+}
+
 TEST_CASE("a class that the model has not learned gets a warning", "[coordinator][results]") {
   const auto warnings = findings({"clog", 0.2}, {}).warnings;
   REQUIRE(warnings.size() == 1);

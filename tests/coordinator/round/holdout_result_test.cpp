@@ -136,8 +136,9 @@ TEST_CASE("a known class is lost if its recall collapses", "[coordinator][round]
                        {"older", {29, {29, 10, 1, {20, 9, 0}, {10, 0, 0}, {}}}}};
   boards["new"].sums.recall_samples = {50, 20, 0};
   boards["new"].sums.recall_correct = {50, 16, 0};
-  CHECK((recalls_of(boards) ==
-         std::vector<ClassRecall>{{"", 0.75, {"new", "older"}}, {"", 0.8, {"new"}}, {""}}));
+  CHECK((recalls_of(boards) == std::vector<ClassRecall>{{"", 0.75, {"new", "older"}, 2, 2},
+                                                        {"", 0.8, {"new"}, 1, 1},
+                                                        {""}}));
 
   using Classes = std::vector<ClassRecall>;
   const Classes earlier{{"clog", 0.8, {"shed"}}, {"hard", 0.2}, {"typo"}};
