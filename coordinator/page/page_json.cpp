@@ -124,6 +124,7 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
        {"good", is_good_run(s.status)},
        {"download", download ? download->path : std::string()},
        {"earlier", context.earlier},
+       {"users", context.users},
        {"as_service", context.as_service},
        {"learning", {{"state", to_string(s.learning.state)}, {"text", s.learning.text}}},
        {"seconds_left", figure(s.seconds_left)},

@@ -13,6 +13,7 @@ namespace signet {
 struct PageContext {
   bool earlier = false;     ///< the run is not the current one
   bool as_service = false;  ///< the coordinator is a service, so that commands need sudo
+  std::size_t users = 0;    ///< the boards that use the model of an earlier run
 };
 
 /// The run, an overview of its boards, and the figures of its rounds: an object with the keys

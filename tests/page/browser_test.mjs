@@ -241,6 +241,8 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await train("room", "temperature");
     await shows(pages, "good", card("room"), /(run 1[^\n]*\d+\.\d %\s+connected[^]*){3}/);
     assert.ok(!(await page.locator(card("Boards without a model")).isVisible()));
+    await shows(pages, "first-run", `${card("room")} .nights`, /^Run 1 is better[^]*Accuracy\s+\d+\.\d %\s+Trivial answer\s+2\d\.\d %\s+Weakest class\s+'\w+': recall .*, measured on [23] boards\s+A chart/);
+    assert.equal(await page.locator(`${card("room")} :is(.chart, .legend):visible`).count(), 0);
     await go(pages, "Last run");
     await shows(pages, "good-run", "#state.good", /finished/);
     assert.ok(await page.locator("#classes .table").evaluate((box) => box.scrollWidth <= box.clientWidth), "five classes do not fit a phone");
@@ -281,6 +283,8 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await page.reload();
     await shows(pages, "earlier", "h1", /Run 1: room/);
     assert.equal(await text(page, "#quality .word"), result);
+    assert.match(await text(page, "#model"), /It is in use on 3 boards/);
+    assert.doesNotMatch(await text(page, "#run-view"), /is an earlier run|go back/);
     assert.equal(await text(page, "#classes table"), matrix);
     assert.match(await page.locator("#charts .chart:visible svg").last().textContent(), /round 300/);
     const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#model").getByRole("link", { name: "Download" }).click()]);
@@ -389,9 +393,17 @@ test("a forecast and a classifier each have their own nights, boards and verdict
       assert.ok(await pages.phone.locator(`${card(job)} .table`).evaluate((box) => box.scrollWidth <= box.clientWidth), "a table does not fit a phone");
       await page.locator(`${card(job)} svg`).press("Home");
       const shown = (value) => (measure === "accuracy" ? `${(100 * value).toFixed(1)} %` : Number(value.toPrecision(3)));
-      assert.equal(await text(page, `${card(job)} output`), `run ${own[0].id}: ${shown(own[0][measure])}, trivial ${shown(own[0][`trivial_${measure}`])}`);
+      assert.equal(await text(page, `${card(job)} output`), `run ${own[0].id}: ${shown(own[0][`adapted_${measure}`] ?? own[0][measure])}, trivial ${shown(own[0][`trivial_${measure}`])}`);
       await page.locator(`${card(job)} svg`).blur();
     }
+
+    // The boards adapt the forecast, so all views lead with the error of their own models.
+    const inUse = new RegExp(String(Number(runs[6].adapted_mean_error.toPrecision(4))));
+    await go({ page }, "All runs");
+    await shows({ laptop: page }, "adapted-list", "#run-list", inUse);
+    await page.locator("#run-list").getByRole("link", { name: "7: load" }).click();
+    await shows({ laptop: page }, "adapted-run", "#quality .word", inUse);
+    await go({ page }, "Fleet");
 
     // Short runs on made-up data do not give these figures reliably.
     const other = { phone: await open(fleet.address, { ...phone, viewport: { width: 390, height: 740 } }) };
@@ -400,7 +412,8 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     let blamed = "";
     await rewrite(other.phone, "runs?*", (json) => {
       for (const run of json.runs) Object.assign(run, run.job === "room" ? balanced : blended);
-      json.runs[2].mean_error = 100;
+      json.runs[2].mean_error = json.runs[2].adapted_mean_error = 100;
+      Object.assign(json.runs[7], { normal_class: "empty", false_alarms_in_1000: 2.75, normal_samples: 4000, new_classes: ["<i>emtpy"], finds_all_classes: true });
     });
     await rewrite(other.phone, "run?*", ({ status }) => Object.assign(status.quality, status.job === "room" ? balanced : blended));
     await rewrite(other.phone, "fleet?*", (json, query) => {
@@ -413,6 +426,7 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     });
     await other.phone.reload();
     await shows(other, "notes", card("room"), /Balanced accuracy\s+run 8: 71\.2 %, trivial 50\.0 %[^]*balanced accuracy[^]*ash\s+run \d\s+68\.9 %/);
+    assert.match(await text(other.phone, `${card("room")} .facts`), /^False alarms\s+2\.8 in 1,000 held-out samples of 'empty'.*\s+New classes\s+'<i>emtpy', which/);
     assert.match(await text(other.phone, card("load")), /Run 7 is no better than the trivial answer by itself[^]*0\.39 \/ 0\.3/);
     assert.match(await other.phone.locator(`${card("load")} details`).textContent(), /<b>yesterday's value<\/b>/);
     assert.equal(await other.phone.locator(".bad:visible, .wait:visible").count(), 0);

@@ -2,6 +2,12 @@ export function scoreOf(figures, prefix) {
     const figure = (key) => figures[prefix + key] ?? null;
     return { accuracy: figure("accuracy"), balanced_accuracy: figure("balanced_accuracy"), loss: figure("loss"), mean_error: figure("mean_error") };
 }
+export function leadsWithAdapted(result) {
+    return (result.adapted_accuracy !== null || result.adapted_loss !== null) && (result.balanced_accuracy ?? null) === null;
+}
+export function scoreInUse(result) {
+    return leadsWithAdapted(result) ? scoreOf(result, "adapted_") : result;
+}
 export function isOver({ state }) {
     return ["ended", "done", "stopped", "failed", "killed", "unreadable"].includes(state);
 }

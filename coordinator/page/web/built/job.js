@@ -1,14 +1,14 @@
 import { Chart } from "./chart.js";
-import { isOver, scoreOf } from "./data.js";
-import { byId, child, command, join, make, runLink, setText, setWord, update } from "./dom.js";
+import { isOver, scoreInUse, scoreOf } from "./data.js";
+import { byId, child, command, join, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
 import { modelTable, reasons, runOf } from "./models.js";
-import { capital, count, measured, number, percent, runState, signet, weakestClass } from "./words.js";
+import { capital, count, figure, findings, measured, number, percent, runState, signet } from "./words.js";
 export const listedAtFirst = 12;
 const listedPerClick = 100;
 const nightsShown = 60;
 function nightsOf(runs, health) {
     const nights = runs.flatMap((run) => {
-        const [score, trivial] = [measured(run, run.targets), measured(scoreOf(run, "trivial_"), run.targets)];
+        const [score, trivial] = [measured(scoreInUse(run), run.targets), measured(scoreOf(run, "trivial_"), run.targets)];
         if (run.state !== "done" || run.is_untested || score === null)
             return [];
         return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.id === health?.good_run }];
@@ -25,6 +25,20 @@ function verdictText({ run, score, trivial }) {
         return "finds rare classes, which the trivial answer misses";
     const text = `is ${run.verdict.replace("_", " ")} than the trivial answer`;
     return run.is_of_network && run.good ? `${text} by itself, so the boards blend the two` : text;
+}
+function verdictLine(run, night, isSick) {
+    const link = runLink(run.id, `Run ${run.id}`);
+    if (night === undefined)
+        return join("span", "", link, run.is_untested ? " is untested, because all held-out samples have one class." : " was not evaluated.");
+    if (!night.offered)
+        return join("span", isSick ? "wait" : "", link, ` ${verdictText(night)}. It was not offered to the boards.`);
+    return join("span", run.verdict === "better" ? "good" : "", link, ` ${verdictText(night)}.`);
+}
+function figuresOf({ run, score, trivial }) {
+    const facts = [[capital(score.name), figure(score, run.targets)]];
+    if (trivial !== null)
+        facts.push(["Trivial answer", figure({ ...score, value: trivial }, run.targets)]);
+    return facts;
 }
 function remedyLines(run, { problems }) {
     const typed = (words) => command(words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words);
@@ -63,22 +77,31 @@ export class JobCard {
         setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" ? "" : "✓ healthy");
         const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text)), ...remedyLines(run, health)];
         update(this.part(".health"), this.name === "" ? [] : [...lines, ...openRunLines(run, this.name, runs.at(-1), isSick)]);
-        this.showNights(nights, isSick);
-        this.showBoards(fleet, nights.at(-1)?.run);
+        const last = runs.filter(({ state }) => state === "done").at(-1);
+        this.showResult(last, nights, isSick);
+        this.showBoards(fleet, last);
     }
     part(selector) {
         return child(this.element, selector);
     }
-    showNights(nights, isSick) {
+    showResult(last, nights, isSick) {
+        const night = nights.find(({ run }) => run === last);
+        const facts = [...(night === undefined || nights.length > 1 ? [] : figuresOf(night)), ...(last === undefined ? [] : findings(last))];
+        this.part(".nights").hidden = nights.length === 0 && facts.length === 0;
+        update(this.part(".verdict"), last === undefined ? [] : [verdictLine(last, night, isSick)]);
+        showFacts(this.part(".facts"), facts);
+        this.part(".no-chart").hidden = nights.length !== 1;
+        this.showChart(nights);
+    }
+    showChart(nights) {
         const last = nights.at(-1);
-        this.part(".nights").hidden = last === undefined;
-        if (last === undefined)
+        this.part(".legend").hidden = nights.length < 2;
+        if (last === undefined || nights.length < 2) {
+            this.chart?.element.remove();
+            this.chart = null;
             return;
-        const [{ id, verdict }, title] = [last.run, capital(last.score.name)];
-        const text = ` ${verdictText(last)}.${last.offered ? "" : " It was not offered to the boards."}`;
-        const mood = last.offered && verdict === "better" ? "good" : !last.offered && isSick ? "wait" : "";
-        update(this.part(".verdict"), [join("span", mood, runLink(id, `Run ${id}`), text)]);
-        setText(this.part(".weakest"), last.run.weakest_recall === null ? "" : `Its weakest class is ${weakestClass(last.run)}.`);
+        }
+        const title = capital(last.score.name);
         if (this.chart?.title !== title) {
             this.chart?.element.remove();
             this.chart = last.score.isShare ? new Chart(title, (value) => percent(value, 1), "share") : new Chart(title, (value) => number(value));

@@ -138,7 +138,7 @@ function runName({ status, earlier }) {
 }
 function showRun(shown) {
     const boards = standings(shown);
-    byId("earlier").hidden = !shown.earlier;
+    byId("earlier").hidden = !shown.earlier || shown.users > 0;
     byId("boards-section").hidden = boards.length === 0;
     showWaiting(shown);
     showLearning(shown);

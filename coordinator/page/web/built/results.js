@@ -1,12 +1,15 @@
-import { isOver, scoreOf } from "./data.js";
+import { isOver, leadsWithAdapted, scoreOf } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
-import { capital, count, figure, fileName, measured, number, percent, result, signet, weakestClass } from "./words.js";
+import { capital, count, figure, fileName, findings, measured, number, percent, result, signet } from "./words.js";
 const classesListed = 20;
+function isOfOwnModels(q) {
+    return q.evaluated_boards > 0 && leadsWithAdapted(q);
+}
 function headline({ quality: q }) {
     if (q.evaluated_boards > 0 && q.classes === 1)
         return "Untested: all held-out samples have one class";
     const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
-    const score = measured(q, q.targets);
+    const score = measured(isOfOwnModels(q) ? scoreOf(q, "adapted_") : q, q.targets);
     return score === null ? "Check it before you use it" : `${capital(score.name)} on ${source}: ${figure(score, q.targets).replace(" %", "\u00a0%")}`;
 }
 function whyNotEvaluated(status) {
@@ -28,13 +31,15 @@ function showQuality(run, boards) {
         if (score.accuracy !== null || score.loss !== null)
             facts.push([name, result(score, q.targets) + (about === "" ? "" : ` (${about})`)]);
     };
-    add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
+    if (isOfOwnModels(q))
+        add("Shared model", q, `before ${count(q.adapted_boards, "board")} adapted it`);
+    else
+        add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
     add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
     add("Starting model", scoreOf(q, "start_"));
     if (q.worst_board !== "")
         facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets)}`]);
-    if (q.weakest_recall !== null)
-        facts.push(["Weakest class", weakestClass(q)]);
+    facts.push(...findings(q));
     for (const { name, samples, recall, precision } of q.rare_classes) {
         const right = precision === null ? "" : `, precision ${percent(precision)}`;
         facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);
@@ -74,6 +79,8 @@ function useOfModel(run) {
     const { id, serving } = run.status;
     if (run.good && !run.earlier)
         return ["It was offered to the boards. A board takes it unless it is clearly worse than its own."];
+    if (run.users > 0)
+        return [`It is in use on ${count(run.users, "board")}.`];
     const deploy = serving && /^\d+$/.test(id) ? [run.good ? "To go back to it: " : "To offer it anyway: ", command(signet(run, `deploy ${id}${run.good ? " --force" : ""}`))] : [];
     return run.good ? deploy : ["It is not offered to the boards automatically. ", ...deploy];
 }

@@ -1,4 +1,4 @@
-import { askRuns, scoreOf } from "./data.js";
+import { askRuns, leadsWithAdapted, scoreInUse, scoreOf } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
 import { count, date, fileName, percent, result, runState, time } from "./words.js";
 const listed = 6;
@@ -12,7 +12,9 @@ let runs = [];
 let fetchedAfter = "";
 let skipped = 0;
 function runResult(run) {
-    return run.is_untested ? "untested" : result(run, run.targets);
+    if (run.is_untested)
+        return "untested";
+    return result(scoreInUse(run), run.targets) + (leadsWithAdapted(run) ? ", adapted" : "");
 }
 function row(run) {
     const box = make("input");

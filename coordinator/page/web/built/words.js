@@ -100,6 +100,22 @@ export function count(n, thing) {
 export function fileName(path) {
     return path.slice(path.lastIndexOf("/") + 1);
 }
-export function weakestClass(of) {
-    return `'${of.weakest_class}': recall ${percent(of.weakest_recall, 1)}${of.weakest_on_trained_rows ? " (on trained rows)" : ""}`;
+function falseAlarms(rate, of) {
+    const figure = rate > 0 && rate < 0.1 ? "under 0.1" : rate.toFixed(1);
+    const few = of.normal_samples < 1000 ? `, measured on only ${String(of.normal_samples)}` : "";
+    return `${figure} in 1,000 held-out samples of '${of.normal_class}'${few}${of.adapted_accuracy === null ? "" : " (before the boards adapt the model)"}`;
+}
+function weakestClass(of) {
+    const boards = of.weakest_boards > 0 ? `, measured on ${count(of.weakest_boards, "board")}` : "";
+    return `'${of.weakest_class}': recall ${percent(of.weakest_recall, 1)}${of.weakest_on_trained_rows ? " (on trained rows)" : ""}${boards}`;
+}
+export function findings(of) {
+    const facts = [];
+    if (of.false_alarms_in_1000 !== null)
+        facts.push(["False alarms", falseAlarms(of.false_alarms_in_1000, of)]);
+    if (of.weakest_recall !== null && !of.finds_all_classes)
+        facts.push(["Weakest class", weakestClass(of)]);
+    if (of.new_classes.length > 0)
+        facts.push(["New classes", `${of.new_classes.map((name) => `'${name}'`).join(", ")}, which the last good run lacked`]);
+    return facts;
 }

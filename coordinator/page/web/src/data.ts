@@ -9,15 +9,32 @@ export function scoreOf<Prefix extends string>(figures: Score<NoInfer<Prefix>>, 
   return { accuracy: figure("accuracy"), balanced_accuracy: figure("balanced_accuracy"), loss: figure("loss"), mean_error: figure("mean_error") };
 }
 
+/** As leads_with_adapted() of the coordinator. */
+export function leadsWithAdapted(result: Score & Score<"adapted_">): boolean {
+  return (result.adapted_accuracy !== null || result.adapted_loss !== null) && (result.balanced_accuracy ?? null) === null;
+}
+
+/** The result of the models that the boards get or adapt. */
+export function scoreInUse(result: Score & Score<"adapted_">): Score {
+  return leadsWithAdapted(result) ? scoreOf(result, "adapted_") : result;
+}
+
 export type Verdict = "" | "better" | "finds_rare_classes" | "hardly_better" | "no_better";
 
-export interface Weakest {
+/** What a classifier finds. */
+export interface Findings {
   weakest_class: string;
   weakest_recall: number | null;
   weakest_on_trained_rows: boolean;
+  weakest_boards: number;
+  finds_all_classes: boolean;
+  normal_class: string;
+  false_alarms_in_1000: number | null;
+  normal_samples: number;
+  new_classes: string[];
 }
 
-export interface Quality extends Weakest, Score, Score<"trivial_">, Score<"worst_">, Score<"start_">, Score<"adapted_"> {
+export interface Quality extends Findings, Score, Score<"trivial_">, Score<"worst_">, Score<"start_">, Score<"adapted_"> {
   adapted_boards: number;
   evaluated_round: number;
   evaluated_boards: number;
@@ -110,6 +127,8 @@ export interface Run {
   download: string;
   /** It is not the coordinator's current run. */
   earlier: boolean;
+  /** The number of boards that use the model of an earlier run. */
+  users: number;
   as_service: boolean;
   learning: { state: string; text: string };
   seconds_left: number | null;
@@ -158,7 +177,7 @@ export interface Board {
 }
 
 /** An entry of `signet runs --json`; the last three keys only come for a single run. */
-export interface RunResult extends Weakest, Score, Score<"trivial_">, Score<"worst_"> {
+export interface RunResult extends Findings, Score, Score<"trivial_">, Score<"worst_">, Score<"adapted_"> {
   id: string;
   job: string;
   state: string;

@@ -152,7 +152,7 @@ function runName({ status, earlier }: Run): string {
 
 function showRun(shown: Run): void {
   const boards = standings(shown);
-  byId("earlier").hidden = !shown.earlier;
+  byId("earlier").hidden = !shown.earlier || shown.users > 0;
   byId("boards-section").hidden = boards.length === 0;
   showWaiting(shown);
   showLearning(shown);

@@ -1,15 +1,20 @@
 // The result of a run: quality, model file, classes, and data that differ.
-import { isOver, scoreOf, type ClassResult, type Run, type Score, type Status } from "./data.js";
+import { isOver, leadsWithAdapted, scoreOf, type ClassResult, type Quality, type Run, type Score, type Status } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
-import { capital, count, figure, fileName, measured, number, percent, result, signet, weakestClass } from "./words.js";
+import { capital, count, figure, fileName, findings, measured, number, percent, result, signet } from "./words.js";
 
 const classesListed = 20;
+
+/** A result on test data is that of the shared model. */
+function isOfOwnModels(q: Quality): boolean {
+  return q.evaluated_boards > 0 && leadsWithAdapted(q);
+}
 
 function headline({ quality: q }: Status): string {
   if (q.evaluated_boards > 0 && q.classes === 1) return "Untested: all held-out samples have one class";
   const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
-  const score = measured(q, q.targets);
+  const score = measured(isOfOwnModels(q) ? scoreOf(q, "adapted_") : q, q.targets);
   return score === null ? "Check it before you use it" : `${capital(score.name)} on ${source}: ${figure(score, q.targets).replace(" %", "\u00a0%")}`;
 }
 
@@ -31,11 +36,12 @@ function showQuality(run: Run, boards: Standing[]): void {
   const add = (name: string, score: Score, about = "") => {
     if (score.accuracy !== null || score.loss !== null) facts.push([name, result(score, q.targets) + (about === "" ? "" : ` (${about})`)]);
   };
-  add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
+  if (isOfOwnModels(q)) add("Shared model", q, `before ${count(q.adapted_boards, "board")} adapted it`);
+  else add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
   add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
   add("Starting model", scoreOf(q, "start_"));
   if (q.worst_board !== "") facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets)}`]);
-  if (q.weakest_recall !== null) facts.push(["Weakest class", weakestClass(q)]);
+  facts.push(...findings(q));
   for (const { name, samples, recall, precision } of q.rare_classes) {
     const right = precision === null ? "" : `, precision ${percent(precision)}`;
     facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);
@@ -68,6 +74,7 @@ function showPrivacy({ privacy_epsilon: limit, privacy_delta: delta, privacy_spe
 function useOfModel(run: Run): (string | HTMLElement)[] {
   const { id, serving } = run.status;
   if (run.good && !run.earlier) return ["It was offered to the boards. A board takes it unless it is clearly worse than its own."];
+  if (run.users > 0) return [`It is in use on ${count(run.users, "board")}.`];
   const deploy = serving && /^\d+$/.test(id) ? [run.good ? "To go back to it: " : "To offer it anyway: ", command(signet(run, `deploy ${id}${run.good ? " --force" : ""}`))] : [];
   return run.good ? deploy : ["It is not offered to the boards automatically. ", ...deploy];
 }

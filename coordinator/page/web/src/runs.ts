@@ -1,5 +1,5 @@
 // The list of runs, and the comparison of those that are selected.
-import { askRuns, scoreOf, type Run, type RunResult } from "./data.js";
+import { askRuns, leadsWithAdapted, scoreInUse, scoreOf, type Run, type RunResult } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
 import { count, date, fileName, percent, result, runState, time } from "./words.js";
 
@@ -16,7 +16,8 @@ let fetchedAfter = "";
 let skipped = 0;
 
 function runResult(run: RunResult): string {
-  return run.is_untested ? "untested" : result(run, run.targets);
+  if (run.is_untested) return "untested";
+  return result(scoreInUse(run), run.targets) + (leadsWithAdapted(run) ? ", adapted" : "");
 }
 
 function row(run: RunResult): HTMLElement {

@@ -1,5 +1,5 @@
 // Figures and states in words.
-import type { Run, Score, Weakest } from "./data.js";
+import type { Findings, Run, Score } from "./data.js";
 
 /** How a state looks: the name of a class in page.css. */
 export type Mood = "good" | "wait" | "bad" | "off";
@@ -137,7 +137,24 @@ export function fileName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
+/** As false_alarms_text() of the coordinator. */
+function falseAlarms(rate: number, of: Findings & Score<"adapted_">): string {
+  const figure = rate > 0 && rate < 0.1 ? "under 0.1" : rate.toFixed(1);
+  const few = of.normal_samples < 1000 ? `, measured on only ${String(of.normal_samples)}` : "";
+  return `${figure} in 1,000 held-out samples of '${of.normal_class}'${few}${of.adapted_accuracy === null ? "" : " (before the boards adapt the model)"}`;
+}
+
 /** As weakest_text() of the coordinator. */
-export function weakestClass(of: Weakest): string {
-  return `'${of.weakest_class}': recall ${percent(of.weakest_recall, 1)}${of.weakest_on_trained_rows ? " (on trained rows)" : ""}`;
+function weakestClass(of: Findings): string {
+  const boards = of.weakest_boards > 0 ? `, measured on ${count(of.weakest_boards, "board")}` : "";
+  return `'${of.weakest_class}': recall ${percent(of.weakest_recall, 1)}${of.weakest_on_trained_rows ? " (on trained rows)" : ""}${boards}`;
+}
+
+/** The labels and texts of what a classifier finds; none for other models. */
+export function findings(of: Findings & Score<"adapted_">): [string, string][] {
+  const facts: [string, string][] = [];
+  if (of.false_alarms_in_1000 !== null) facts.push(["False alarms", falseAlarms(of.false_alarms_in_1000, of)]);
+  if (of.weakest_recall !== null && !of.finds_all_classes) facts.push(["Weakest class", weakestClass(of)]);
+  if (of.new_classes.length > 0) facts.push(["New classes", `${of.new_classes.map((name) => `'${name}'`).join(", ")}, which the last good run lacked`]);
+  return facts;
 }
