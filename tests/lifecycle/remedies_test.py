@@ -296,6 +296,7 @@ class Remedies(FleetCase):
         self.train(ALL)
         self.train(ALL, {"name": '"other"', "data.features": '["level"]'})
         self.assertRegex(self.run_command(self.remedy("odd_data")), r"\nb .*'u'")
+        self.fleet.ask("retire", "other")
         self.write_job(ALL)
         write(self.fleet.log("b"), rows(1500, 3))
         os.utime(self.fleet.log("b"), (time.time() - 5.5 * 86400,) * 2)

@@ -143,7 +143,7 @@ class Terminal(FleetCase):
         self.assertNotIn("new class", self.train({"round.agents": "2"}))
         write(self.fleet.log("b"), log("b", "laek"))
         self.fleet.await_boards()
-        said = self.screen(40, "start", "job.toml", "--wait")
+        said = self.screen(40, "start", "job.toml", "--wait").split("\x1b[K")[-1]  # after the progress
         self.assertLessEqual(max(map(len, said.splitlines())), 40, said)
 
         (normal,) = [one for one in self.fleet.ask("status")["holdout_classes"] if one["name"] == "ok"]

@@ -361,6 +361,7 @@ TEST_CASE("a rollback follows from the models in use", "[deployments]") {
   SECTION("all boards take it, until a run begins") {
     fleet.offer(1, {}, true);
     for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 1);
+    fleet.answer("c", OfferOutcome::Declined, 2);
     CHECK(fleet.line() == ", but rolled back to run 1 on 'a', 'b'" + overdue);
     fleet.answer("c", OfferOutcome::Taken, 1);
     CHECK(fleet.line() == ", but rolled back to run 1; 3 boards connected");
