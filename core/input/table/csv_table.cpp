@@ -18,12 +18,13 @@
 namespace signet {
 namespace {
 
-/// True for a single column with cells such as "20.5 47.1".
+/// True for a single column with cells such as "20.5 47.1" or "2024-05-31 12:00 20.5".
 bool has_spaces_as_separators(std::span<const TableLine> lines) {
   const auto count = std::ranges::count_if(lines, [](const TableLine& line) {
     const std::string_view cell = line.cells[0];
     const std::size_t space = cell.find(' '), last = cell.rfind(' ');
-    if (line.cells.size() > 1 || space == std::string_view::npos || is_value(cell)) return false;
+    if (line.cells.size() > 1 || space == std::string_view::npos || parse_number(cell))
+      return false;
     return is_value(cell.substr(last + 1)) || (space != last && is_value(cell.substr(0, space)));
   });
   // A pipe may have sent just the header and one row.
@@ -138,9 +139,11 @@ std::size_t CsvTable::header_index() const {
   const auto has_values = [this](std::size_t line) {
     return std::ranges::any_of(lines_[line].cells, is_value);
   };
-  // Otherwise, a job could find out whether a row exists, by naming its cells as columns.
-  if (has_independent_rows(reading_.spec) && has_values(*named) && !has_values(likely))
-    return likely;
+  // A header may have numbers among its names. But a private job could then find out whether a row
+  // exists, by naming its cells as columns.
+  const bool may_be_row =
+      has_independent_rows(reading_.spec) || begins_with_row(std::span(lines_).subspan(*named));
+  if (may_be_row && has_values(*named) && !has_values(likely)) return likely;
   // The rows of a long table have the names of the job.
   return names_long_table(lines_[likely].cells, reading_.spec) ? likely : *named;
 }
@@ -397,7 +400,8 @@ Result<TableStart> CsvTable::find_start() {
   if (ended_ && reading_.several() && lines_.size() == 1 && !lacks_header()) return start;
   const auto header = lines_.begin() + static_cast<std::ptrdiff_t>(header_index());
   start.header_line = header_line_ = header->number;
-  if (!line_with(wanted_, {header, 1}) && begins_with_row({header, lines_.end()}))
+  const bool is_named = line_with(wanted_, {header, lines_.end()}) == std::size_t{0};
+  if (!is_named && begins_with_row({header, lines_.end()}))
     return error_in(
         start.place(), ErrorKind::Malformed,
         "the line holds values (" + names_text(header->cells) + ") instead of column names",

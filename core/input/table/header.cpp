@@ -10,6 +10,7 @@
 #include "core/data/names.hpp"
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/table/csv_number.hpp"
+#include "core/input/table/written_time.hpp"
 
 namespace signet {
 namespace {
@@ -33,6 +34,21 @@ bool is_numbering(const Cells& cells) {
   return count > 1 || count == cells.size();
 }
 
+bool is_moment(const std::string& cell) {
+  if (const auto number = parse_number(cell)) return unix_time(*number).has_value();
+  return parse_time(cell).has_value();
+}
+
+/// True if the line has a time in a column where a neighbour has one too, as no header does.
+bool is_timed_row(std::span<const TableLine> lines, std::size_t line) {
+  if (lines.size() < 2) return false;
+  const Cells &own = lines[line].cells,
+              &other = lines[line + 1 < lines.size() ? line + 1 : line - 1].cells;
+  for (std::size_t i = 0; own.size() == other.size() && i < own.size(); ++i)
+    if (is_moment(own[i]) && is_moment(other[i])) return true;
+  return false;
+}
+
 }  // namespace
 
 FilePlace TableStart::place() const {
@@ -54,7 +70,8 @@ Cells wanted_columns(const Reading& reading) {
   wanted.insert(wanted.end(), spec.series.known_columns.begin(), spec.series.known_columns.end());
   if (reading.options.answers || spec.series.forecasts())
     wanted.insert(wanted.end(), spec.target_columns.begin(), spec.target_columns.end());
-  if (reading.has_labels() && spec.table.label_from == LabelSource::Column)
+  if (reading.has_labels() && spec.table.label_from == LabelSource::Column &&
+      !takes_labels_from_periods(spec))
     wanted.push_back(spec.label_column);
   if (!spec.series.group_column.empty()) wanted.push_back(spec.series.group_column);
   for (const Category& category : spec.table.categories) wanted.push_back(category.column);
@@ -106,7 +123,7 @@ std::optional<std::size_t> line_with(const Cells& wanted, std::span<const TableL
     if (texts_in(lines[i]) < (found ? texts_in(lines[*found]) + 1 : distinct.size())) continue;
     Cells names = column_names(lines[i].cells, wanted);
     std::ranges::sort(names);
-    if (std::ranges::includes(names, distinct)) found = i;
+    if (std::ranges::includes(names, distinct) && !is_timed_row(lines, i)) found = i;
   }
   return found;
 }

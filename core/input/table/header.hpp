@@ -45,7 +45,8 @@ void rename_columns(const DataFiles& files, Cells& header);
 /// The cells of a header in UTF-8, with the spelling of `wanted`.
 Cells column_names(const Cells& header, const Cells& wanted);
 
-/// The first line that has all `wanted` names, if there are any.
+/// The first line that has all `wanted` names, if there are any. A row with a time does not count,
+/// because the rows of a long table have such names too.
 std::optional<std::size_t> line_with(const Cells& wanted, std::span<const TableLine> lines);
 
 /// The likely header: the line with most names above the first row of values, or that row if there

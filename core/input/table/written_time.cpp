@@ -146,6 +146,12 @@ std::size_t length_of_half_day(TimeTokens tokens) {
                                                                                               : 0;
 }
 
+/// True for the letter of 3:00a or 3:00p. After another hour, it is a military time zone.
+bool is_half_day_letter(int hour, TimeTokens tokens) {
+  return hour >= 1 && hour <= 12 && !tokens.empty() && tokens[0].text.size() == 1 &&
+         (tokens[0].begins("a") || tokens[0].begins("p"));
+}
+
 /// 11 PM, 12:30 or 12:30:15.5, with an optional suffix. `rest` gets the remaining tokens.
 bool read_clock(TimeTokens tokens, TimeTokens& rest, WrittenTime& time) {
   const bool has_minutes = !tokens[1].is_word();
@@ -165,7 +171,11 @@ bool read_clock(TimeTokens tokens, TimeTokens& rest, WrittenTime& time) {
     time.clock_ms += fraction_ms(tokens[next + 1].text);
     next += 2;
   }
-  if (const std::size_t length = length_of_half_day(tokens.subspan(next)); length > 0) {
+  std::size_t length = length_of_half_day(tokens.subspan(next));
+  // Without minutes, a letter may be a unit, as in 5 A.
+  if (length == 0 && has_minutes && is_half_day_letter(tokens[0].number, tokens.subspan(next)))
+    length = 1;
+  if (length > 0) {
     const int hour = tokens[0].number, meant = hour % 12 + (tokens[next].begins("p") ? 12 : 0);
     if (hour != meant && (hour < 1 || hour > 12)) return false;  // Some scripts write 23:00 PM.
     time.clock_ms += (meant - hour) * kHour;

@@ -114,8 +114,21 @@ TEST_CASE("spaces separate columns where nothing else does", "[input]") {
     CHECK(piped(table({"x", "y"}), text) == Floats{1, 2.5, 3, 4});
   }
   CHECK(values(table(), "x y\n1 2.5\n3 4\n") == Floats{1, 2.5, 3, 4});
+  CHECK(values(table(), "day clock x y\n5/31/24 3:00p 1 2.5\n5/31/24 3:30p 3 4\n") ==
+        Floats{1, 2.5, 3, 4});
+  CHECK(values(table(), "time x\n2024-05-31 12:00 1013\n2024-05-31 12:01 -3\n") ==
+        Floats{1013, -3});
   CHECK(values(table({"x", "y"}), "x y\n100 200\n") == Floats{100, 200});
   CHECK(values(table(), "air pressure\n100 200\n") == Floats{100'200});
+}
+
+TEST_CASE("a line of readings is no header, but a header may have numbers", "[input]") {
+  for (const char* text : {"at,tag,pv\n2024-05-31 12:00,rpm,on\n2024-05-31 12:00,bar,2\n",
+                           "id,tag,pv\n7,bar,2\n8,rpm,900\n9,bar,2\n"})
+    check_fails(try_read(table({"rpm"}), text), ErrorKind::Mismatch,
+                {"t:1", "'rpm' is not in the header"});
+  CHECK(values(table({"gain"}), "blue,red,amplifier\n450,650,gain\n1,2,3\n4,5,6\n") ==
+        Floats{3, 6});
 }
 
 TEST_CASE("cells may have the unit of their column", "[input]") {

@@ -58,6 +58,16 @@ TEST_CASE("midnight and noon are 12 AM and 12 PM", "[core][data][time]") {
   CHECK(require_time("5/31/2024 12:30 PM").clock_ms == 12 * kHour + 30 * kMinute);
 }
 
+TEST_CASE("one letter after the minutes is the half of the day", "[core][data][time]") {
+  CHECK(require_time("12:30a").clock_ms == 30 * kMinute);
+  CHECK(require_time("12:30p").clock_ms == 12 * kHour + 30 * kMinute);
+  CHECK(require_time("5/31/24 3:00p").clock_ms == 15 * kHour);
+  CHECK(require_time("5/31/24 3:00:00 P").clock_ms == 15 * kHour);
+  CHECK(require_time("5/31/24 3:00 PST").clock_ms == 3 * kHour);
+  CHECK(require_time("5/31/24 15:00A").clock_ms == 15 * kHour);
+  CHECK_FALSE(parse_time("5/31/24 5 A"));
+}
+
 TEST_CASE("texts that are not times are refused", "[core][data][time]") {
   for (const char* text :
        {"", "12.5", "-200", "1.2.3", "192.168.1.10", "2024-13-41", "2024-02-30", "hello", "1,234.5",
