@@ -132,6 +132,11 @@ void add_init_command(CommandLine& line) {
                  "Number of consecutive rows that form one sample; useful for vibration data");
   command.option("--interval", options->interval, "TIME",
                  "Combine the readings in each interval of this length into one row");
+  command.repeated("--sensor-column", into.sensor_columns, "COLUMN",
+                   "Column that names the sensor in a table with one line per reading; may be "
+                   "repeated");
+  command.option("--value-column", into.value_column, "COLUMN",
+                 "Column that holds the value in a table with one line per reading");
   command.option("--time-from", into.time_from, "TEXT",
                  "Build each row's time from columns, as in '{date} {hour}:00'");
   command.flag("--boards", into.boards,

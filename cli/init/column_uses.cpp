@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include "cli/init/counters.hpp"
+#include "cli/init/long_tables.hpp"
 #include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
@@ -37,10 +38,11 @@ Error no_column(const char* option, const TableSurvey& survey, const std::string
                                        "this value under different MQTT topics, rename the topics "
                                        "so that all boards use the same name (docs/recording.md)"
                                      : "; give the whole name of one"));
-  const auto meant = config::nearest_word(name, names);
+  std::string advice = advice_on_sensor(survey, name);
+  if (const auto meant = config::nearest_word(name, names); meant && advice.empty())
+    advice = "did you mean " + quoted_text(*meant) + "?";
   return mismatch(option, "there is no column " + quoted_text(name) + "; the columns are " +
-                              names_text(names) +
-                              (meant ? "; did you mean " + quoted_text(*meant) + "?" : ""));
+                              names_text(names) + (advice.empty() ? "" : "; " + advice));
 }
 
 /// A text that is not the name of a column may be several names with commas between them.
@@ -307,6 +309,8 @@ class Chooser {
   std::string objection(const SurveyedColumn& column, std::size_t rows) {
     if (is_of_flux(column, survey_)) return "InfluxDB numbers its results with it";
     if (column.boards < survey_.board_starts.size()) return "some boards lack it";
+    if (command_.former_columns.contains(lower_case(column.name)))
+      return "only rotated files have it";
     if (is_sparse_ && is_mostly_empty(column) && !has_unfit_name(column)) return "";
     const std::string reason = objection_to(column, command_, rows);
     return reason.empty() && column.has_numbers() ? objection_to_course(column) : reason;

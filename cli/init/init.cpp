@@ -14,6 +14,7 @@
 #include "agent/data/data_file.hpp"
 #include "cli/init/board_paths.hpp"
 #include "cli/init/class_list.hpp"
+#include "cli/init/examined_files.hpp"
 #include "cli/init/known_rules.hpp"
 #include "cli/init/media_job.hpp"
 #include "cli/init/split_sensors.hpp"
@@ -32,7 +33,6 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/load.hpp"
-#include "core/input/log_order.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/sizes.hpp"
 #include "core/input/table/json_lines.hpp"
@@ -59,9 +59,7 @@ Result<Sources> sources_of(const InitCommand& command, const Format& format,
   if (format.has_class_names()) spec.table.label_from = command.label_from;
   spec.table.time_from = command.time_from.value_or("");
   spec.series.known_file = name_part(command.known_file.value_or(""));
-  auto sources = find_sources(spec, {command.data}, Part::Train, files.list);
-  if (sources) order_by_rows(spec, files, sources->files);
-  return sources;
+  return find_examined_files(command, spec, files);
 }
 
 /// Why the first file below `folder` that may hold data is no table; "" if its contents do not say.
@@ -173,9 +171,9 @@ Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& fil
 std::string misuse_of(const InitCommand& command, const Format& format) {
   const std::string has = command.data + " has " + std::string(format.items);
   if (command.backbone && format.name != "images") return "--backbone is for photos, but " + has;
-  if (format.file_is_sample &&
-      (command.label || command.time_from || !command.targets.empty() || command.group ||
-       !command.ignored.empty() || command.window > 0 || command.interval_ms > 0))
+  if (format.file_is_sample && (command.label || command.time_from || !command.targets.empty() ||
+                                command.group || !command.ignored.empty() || command.window > 0 ||
+                                command.interval_ms > 0 || command.names_readings()))
     return has +
            ", which are labelled by their folder names or file names; leave out the options for "
            "tables, such as "
@@ -190,6 +188,7 @@ Result<JobDraft> draft_with_times(InitCommand command, const std::vector<Sources
   if (!times->doubt.empty() && command.needs_dates())
     return Error{ErrorKind::Mismatch, times->doubt};
   command.time_from = times->time_from;
+  command.former_columns = find_former_columns(command, boards, files);
   auto draft = draft_table_job(command, boards, files, findings);
   if (!times->doubt.empty()) findings.warnings.push_back(times->doubt);
   if (!draft || times->time_from.empty()) return draft;
@@ -265,6 +264,8 @@ Status check_table(const std::string& path, const Job& job, const DataFiles& fil
     Reading reading{job.data, files, {.storage = &storage}};
     auto loaded = load_dataset(reading, sources, Part::Train, storage);
     found = std::move(reading.found);
+    findings.trained_files.clear();
+    for (const Source& file : sources.files) findings.trained_files.insert(file.path);
     return loaded;
   });
   if (!data) return data.error();
@@ -296,6 +297,7 @@ Status check_tables(const std::vector<std::string>& paths, const Job& job, const
     Findings own;
     if (auto checked = check_table(path, job, files, own); !checked) return checked;
     findings.has_slow_rows = findings.has_slow_rows || own.has_slow_rows;
+    findings.trained_files.merge(own.trained_files);
     const std::string board = paths.size() > 1 ? printable(path) + ": " : "";
     for (const std::string& line : own.lines) findings.lines.push_back(board + line);
     for (const std::string& line : own.warnings) findings.warnings.push_back(board + line);
@@ -402,16 +404,23 @@ ExitCode run_init(const InitCommand& given) {
     findings.lines.insert(findings.lines.begin(),
                           printable(command.data) + " has the data of " + counted(boards, "board"));
   if (agents == 0)
-    findings.lines.push_back(
-        fmt::format("the first run will wait for {} boards; for another number, add --agents N{}",
-                    RoundSpec().agents,
-                    found->format->has_columns() && found->sources[0].files.size() > 1
-                        ? ", or --boards if each file is one board's"
-                        : ""));
+    findings.lines.push_back(fmt::format(
+        "the first run will wait for {} boards; for another number, add --agents N{}",
+        RoundSpec().agents,
+        found->format->has_columns() &&
+                std::ranges::count(found->sources[0].files, false, &Source::is_rotated) > 1
+            ? ", or --boards if each file is one board's"
+            : ""));
   Status tried = command.known_file
                      ? add_known_rules(*draft, *command.known_file, found->sources[0], files)
                      : Status();
   if (tried) tried = try_job(found->paths, *draft, agents, files, findings);
+  // Only the job shows which rotated files fit it.
+  if (tried && found->format->has_columns() && !command.trained_files &&
+      !are_trained_files(found->sources, findings.trained_files)) {
+    completed->trained_files = findings.trained_files;
+    return run_init(command);
+  }
   const bool is_slow = tried ? findings.has_slow_rows : tried.error().cause == Cause::OtherInterval;
   if (is_slow && std::ranges::count(draft->data, "interval", &DraftKey::key) == 0 &&
       !std::exchange(completed->has_slow_rows, true))

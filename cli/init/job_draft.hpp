@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -39,7 +40,8 @@ struct JobDraft {
 /// The report of `signet init`, as printable lines.
 struct Findings {
   std::vector<std::string> lines, warnings;
-  bool has_slow_rows = false;  ///< the job needs data.interval to keep them
+  bool has_slow_rows = false;           ///< the job needs data.interval to keep them
+  std::set<std::string> trained_files;  ///< the tables that the trial of the job has read
 };
 
 /// The job file. Characters that the name of a job cannot have become "-".

@@ -35,6 +35,8 @@ Status check_split_sensors(const InitCommand& command, const Sources& sources,
   using namespace split_sensors_detail;
   DataSpec spec;
   spec.table.time_from = command.time_from.value_or("");
+  spec.table.sensor_columns = command.sensor_columns;
+  spec.table.value_column = command.value_column.value_or("");
   const std::string answer =
       command.targets.empty() ? command.label.value_or("") : command.targets[0];
   const auto has = [](const LogSensors& log, const std::string& name) {

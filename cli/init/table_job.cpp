@@ -5,6 +5,7 @@
 
 #include "cli/init/column_uses.hpp"
 #include "cli/init/giveaways.hpp"
+#include "cli/init/long_tables.hpp"
 #include "cli/init/networks.hpp"
 #include "cli/init/recordings.hpp"
 #include "cli/init/table_layout.hpp"
@@ -372,6 +373,8 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
   findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
   for (const auto* more : {&survey->warnings, &uses->warnings})
     findings.warnings.insert(findings.warnings.end(), more->begin(), more->end());
+  if (std::string doubt = doubt_of_group(command, *survey, *uses); !doubt.empty())
+    findings.warnings.push_back(std::move(doubt));
   return std::move(drafter).draft();
 }
 

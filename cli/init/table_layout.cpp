@@ -11,6 +11,7 @@
 
 #include "cli/init/counters.hpp"
 #include "cli/init/device_column.hpp"
+#include "cli/init/long_tables.hpp"
 #include "cli/init/table_times.hpp"
 #include "core/config/text.hpp"
 #include "core/data/names.hpp"
@@ -117,15 +118,14 @@ bool sensors_take_turns(const TableSurvey& survey) {
 class LayoutFinder {
  public:
   LayoutFinder(const InitCommand& command, std::span<const Sources> boards, const DataFiles& files)
-      : command_(command), boards_(boards), files_(files), named_(command.targets) {
-    if (command.label) named_.push_back(*command.label);
-  }
+      : command_(command), boards_(boards), files_(files), named_(command.answers()) {}
 
   Result<TableSurvey> survey() && {
     if (auto found = find_header(boards_[0].files.at(0), files_, named_, spec_); !found)
       return found.error();
     spec_.table.time_from = command_.time_from.value_or("");
     spec_.series.group_column = command_.group.value_or("");
+    if (command_.names_readings()) return of_named_readings();
     if (spec_.table.header.empty()) {
       const auto kind = take_devices_of_sensors() ? ScannedTables::Devices : ScannedTables::Long;
       auto times = scan_readings(boards_[0].files, spec_, files_, kind);
@@ -162,6 +162,18 @@ class LayoutFinder {
   }
 
  private:
+  Result<TableSurvey> of_named_readings() {
+    if (auto taken = take_reading_columns(command_, boards_[0].files[0], files_, spec_); !taken)
+      return taken.error();
+    const auto times = scan_readings(boards_[0].files, spec_, files_, ScannedTables::Long);
+    if (!times) return times.error();
+    if (times->times_ms.empty())
+      return Error{ErrorKind::Mismatch,
+                   "--sensor-column and --value-column need dates and times, but no column has "
+                   "them; if the time is in several columns, join them with --time-from"};
+    return in_intervals(*times);
+  }
+
   /// Sets the group of a table of times, devices, sensors and values, if the command names a
   /// sensor.
   bool take_devices_of_sensors() {
@@ -252,6 +264,7 @@ class LayoutFinder {
     if (command_.label) spec_.label_column = sensor_named(times, *command_.label);
     auto survey = survey_tables(boards_, spec_, spec_.label_column, named_, files_);
     if (!survey) return survey;
+    survey->is_long = times.is_long;
     survey->has_states = times.has_states;
     if (command_.has_slow_rows)
       survey->notes.emplace_back("some rows are slower than others; data.interval keeps them");
@@ -291,6 +304,8 @@ std::vector<DraftKey> layout_keys(const TableSurvey& survey) {
   if (survey.table.interval_ms > 0)
     keys.push_back({"interval", config::toml_text(time_span_text(survey.table.interval_ms)),
                     "the readings in each interval are combined into one row"});
+  if (!survey.table.sensor_columns.empty())
+    keys.push_back({"sensor_column", toml_list(survey.table.sensor_columns)});
   if (!survey.table.value_column.empty())
     keys.push_back({"value_column", config::toml_text(survey.table.value_column)});
   if (!survey.series.time_columns.empty())

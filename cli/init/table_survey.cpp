@@ -51,8 +51,11 @@ class Collector {
     reading.found.intervals.reset();
     own_.clear();
     is_full_ = false;
-    for (const Source& source : sources.files)
-      if (auto added = is_full_ ? Status() : add_file(reading, source); !added) return added;
+    for (const Source& source : sources.files) {
+      const Status added = is_full_ ? Status() : add_file(reading, source);
+      // The trial of the job warns of a rotated file that does not fit.
+      if (!added && !source.is_rotated) return added.error();
+    }
     for (const std::size_t place : own_) ++survey_.columns[place].boards;
     survey_.is_whole = survey_.is_whole && !is_full_;
     return {};

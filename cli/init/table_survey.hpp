@@ -40,7 +40,7 @@ struct TableSurvey {
   std::size_t rows = 0;
   std::vector<std::size_t> board_starts, file_starts;  ///< their first rows
   bool is_whole = true;                                ///< there are no more rows
-  bool has_states = false;                             ///< see ReadingTimes
+  bool is_long = false, has_states = false;            ///< see ReadingTimes
   /// The `header` of files without one, and the `interval_ms` of single readings.
   TableSpec table;
   SeriesSpec series;  ///< with an interval: the group, times and order of dates of the readings

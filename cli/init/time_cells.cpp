@@ -112,13 +112,14 @@ const TimeCells::Column* TimeCells::named(std::initializer_list<std::string_view
 Result<TimeCells> read_time_cells(const InitCommand& command, const Sources& sources,
                                   const DataFiles& files) {
   using namespace time_cells_detail;
-  Cells taken = command.targets;
-  if (command.label) taken.push_back(*command.label);
+  Cells taken = command.answers();
   DataSpec spec;
   if (auto read = find_header(sources.files.at(0), files, taken, spec); !read) return read.error();
   Reading reading{spec, files, {.several = true, .named_columns = taken}};
   if (command.group) taken.push_back(*command.group);
   taken.insert(taken.end(), command.known.begin(), command.known.end());
+  taken.insert(taken.end(), command.sensor_columns.begin(), command.sensor_columns.end());
+  if (command.value_column) taken.push_back(*command.value_column);
   TimeCells found;
   for (const Source& source : sources.files) {
     auto bytes = ByteStream::open(source.path, files);

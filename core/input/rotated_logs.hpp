@@ -18,6 +18,8 @@ class RotatedLogs {
   RotatedLogs(const DataSpec& spec, const DataFiles& files, const std::string& path,
               const Sources& found);
 
+  /// False for the newest file of each log.
+  bool is_version(const Source& file) const { return versions_.contains(file.path); }
   /// Removes the versions with which a newer one begins, as between logrotate's copy and its
   /// truncation.
   void remove_copies(Sources& sources) const;
@@ -40,7 +42,6 @@ class RotatedLogs {
  private:
   using Paths = std::vector<std::string>;
 
-  bool is_version(const Source& file) const { return versions_.contains(file.path); }
   bool remove_misfits(Sources& sources);
   bool remove_versions(Sources& sources, const Error& error);
 

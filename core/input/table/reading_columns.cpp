@@ -29,24 +29,6 @@ bool names_messages(const Cells& names) {
   return place_of_any(names, {"topic"}) && place_of_any(names, {"payload"});
 }
 
-std::optional<std::size_t> usual_value_column(const Cells& names) {
-  if (names_messages(names)) return place_of_any(names, {"payload"});
-  return place_of_any(names, {"_value", "value", "state", "reading"});
-}
-
-std::vector<std::size_t> usual_sensor_columns(const Cells& names) {
-  if (const auto topic = place_of_any(names, {"topic"}); topic && names_messages(names))
-    return {*topic};
-  std::vector<std::size_t> parts;
-  if (const auto device = place_of_any(names, {"entity_id", "_measurement"}))
-    parts.push_back(*device);
-  if (const auto field = place_of_any(names, {"_field"})) parts.push_back(*field);
-  const auto plain =
-      place_of_any(names, {"sensor", "sensor_id", "entity", "metric", "topic", "name"});
-  if (parts.empty() && plain) parts.push_back(*plain);
-  return parts;
-}
-
 std::vector<std::size_t> times_by_contents(const Cells& names, const TableStart& start,
                                            DateOrder dates) {
   if (const auto usual = place_of_any(names, {"_time", "last_changed", "last_updated", "tst"}))
@@ -105,6 +87,24 @@ std::string ReadingColumns::sensor_of(const std::vector<std::string_view>& field
     if (!fields[part].empty() && (name.empty() || fields[part] != "value"))
       name.append(name.empty() ? "" : ".").append(fields[part]);
   return name;
+}
+
+std::optional<std::size_t> usual_value_column(const Cells& names) {
+  if (names_messages(names)) return place_of_any(names, {"payload"});
+  return place_of_any(names, {"_value", "value", "state", "reading"});
+}
+
+std::vector<std::size_t> usual_sensor_columns(const Cells& names) {
+  if (const auto topic = place_of_any(names, {"topic"}); topic && names_messages(names))
+    return {*topic};
+  std::vector<std::size_t> parts;
+  if (const auto device = place_of_any(names, {"entity_id", "_measurement"}))
+    parts.push_back(*device);
+  if (const auto field = place_of_any(names, {"_field"})) parts.push_back(*field);
+  const auto plain =
+      place_of_any(names, {"sensor", "sensor_id", "entity", "metric", "topic", "name"});
+  if (parts.empty() && plain) parts.push_back(*plain);
+  return parts;
 }
 
 Cells reading_columns_wanted(const DataSpec& spec) {

@@ -30,6 +30,10 @@ struct ReadingColumns {
   std::string sensor_of(const std::vector<std::string_view>& fields) const;
 };
 
+/// The columns that have a usual name for values, and for the parts of a sensor's name.
+std::optional<std::size_t> usual_value_column(const Cells& names);
+std::vector<std::size_t> usual_sensor_columns(const Cells& names);
+
 /// The columns that a table must have before its readings are combined.
 Cells reading_columns_wanted(const DataSpec& spec);
 
