@@ -26,8 +26,10 @@ void add_guest_keys(config::KeyTable<AgentConfig>& keys) {
   now(hot);
   now(keys.word<WhenThrottled>(
       {"guest.throttled",
-       "What to do when a Raspberry Pi has under-voltage, or heat throttles its CPU below 75 % of "
-       "full speed. \"pause\": stop training; \"slow\": train only a quarter of the time; "
+       "What to do when a Raspberry Pi has under-voltage, or the kernel of another board throttles "
+       "its hot CPU below 75 % of full speed. A Pi's firmware throttles unseen, so only "
+       "guest.too_hot_c protects a Pi from heat. \"pause\": stop training; \"slow\": train only a "
+       "quarter of the time; "
        "\"ignore\": train normally. Normal training resumes one minute after the problem ends."},
       {{"pause", WhenThrottled::Pause},
        {"slow", WhenThrottled::Slow},

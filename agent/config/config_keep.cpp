@@ -1,10 +1,11 @@
-#include <array>
 #include <charconv>
+#include <cmath>
 #include <string>
 #include <string_view>
 
 #include "agent/config/config_keys.hpp"
 #include "core/base/text.hpp"
+#include "core/data/settings/spec.hpp"
 
 namespace signet {
 namespace agent_keep_keys {
@@ -12,34 +13,27 @@ namespace agent_keep_keys {
 using config::Place;
 using config::Value;
 
-struct Unit {
-  std::string_view name;
-  Duration length;
-};
-constexpr std::array kUnits = {Unit{"hour", std::chrono::hours(1)},
-                               Unit{"day", std::chrono::hours(24)},
-                               Unit{"week", std::chrono::hours(24 * 7)}};
-
-constexpr std::uint64_t kCountMax = 1'000'000;
-
-/// Parses "90 days"; none for other texts.
+/// Parses "90 days" or "90d". Unlike other durations, an age may exceed ten years.
 std::optional<Duration> parse_age(std::string_view text) {
-  std::uint64_t count = 0;
+  constexpr double kCountMax = 1'000'000;
+  double count = 0;
   const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), count);
-  if (code != std::errc() || count == 0 || count > kCountMax) return std::nullopt;
+  const bool is_in_range = count > 0 && count <= kCountMax;
+  if (code != std::errc() || !is_in_range) return std::nullopt;
   text.remove_prefix(static_cast<std::size_t>(end - text.data()));
   while (text.starts_with(' ')) text.remove_prefix(1);
-  if (text.ends_with('s')) text.remove_suffix(1);
-  for (const Unit& unit : kUnits)
-    if (text == unit.name) return static_cast<Duration::rep>(count) * unit.length;
-  return std::nullopt;
+  const std::int64_t unit_ms = parse_time_span("1 " + std::string(text)).value_or(0);
+  const std::int64_t ms = std::llround(count * static_cast<double>(unit_ms));
+  if (ms == 0) return std::nullopt;
+  return std::chrono::milliseconds(ms);
 }
 
 std::string age_text(Duration age) {
-  const bool days = age % kUnits[1].length == Duration::zero();
-  const Unit& unit = kUnits[days ? 1 : 0];
-  const auto count = age / unit.length;
-  return counted(static_cast<std::uint64_t>(count), unit.name);
+  constexpr Duration kHour = std::chrono::hours(1), kDay = 24 * kHour;
+  if (age % kDay == Duration::zero()) return counted(static_cast<std::uint64_t>(age / kDay), "day");
+  if (age % kHour == Duration::zero())
+    return counted(static_cast<std::uint64_t>(age / kHour), "hour");
+  return time_span_text(age / std::chrono::milliseconds(1));
 }
 
 void read_keep(AgentConfig& config, const Value& value, const Place& place) {
@@ -52,7 +46,7 @@ void read_keep(AgentConfig& config, const Value& value, const Place& place) {
     config.keep.age = *age;
   } else {
     place.refuse("is " + quoted_text(*text) +
-                 "; allowed: an age such as \"90 days\", \"12 hours\" or \"2 weeks\", or a number "
+                 "; allowed: an age such as \"90 days\", \"12h\" or \"2w\", or a number "
                  "of samples");
   }
 }
@@ -70,7 +64,7 @@ void add_keep_keys(config::KeyTable<AgentConfig>& keys) {
                        "age or a maximum number of samples.",
                        "\"90 days\""};
   info.type = "text or integer";
-  info.allowed = "an age (in hours, days or weeks) or a number of samples (1 to 4000000000)";
+  info.allowed = "an age (such as 12h, 10d or 2 weeks) or a number of samples (1 to 4000000000)";
   keys.custom({info, agent_keep_keys::read_keep, agent_keep_keys::keep_text});
   keys.word<bool>(
       {"data.delete_old",

@@ -22,10 +22,14 @@ TEST_CASE("data.keep is an age or a number of samples", "[agent][config]") {
   CHECK(rules_of("keep = \"1 day\"").age == hours(24));
   CHECK(rules_of("keep = \"36 hours\"").age == hours(36));
   CHECK(rules_of("keep = \"2 weeks\"").age == hours(14 * 24));
+  CHECK(rules_of("keep = \"10d\"").age == hours(10 * 24));
+  CHECK(rules_of("keep = \"1.5h\"").age == std::chrono::minutes(90));
+  CHECK(rules_of("keep = \"9999 days\"").age == hours(9999 * 24));
   CHECK(rules_of("keep = 50000\ndelete_old = \"yes\"") == KeepRules{50000, {}, true});
   CHECK(rules_of("keep = 7\ndelete_old = true") == KeepRules{7, {}, true});
   CHECK(rules_of("keep = 7\ndelete_old = false") == KeepRules{7, {}, false});
-  for (const char* wrong : {"\"90\"", "\"days\"", "\"0 days\"", "\"90 fortnights\"", "0", "\"\""}) {
+  for (const char* wrong : {"\"90\"", "\"days\"", "\"0 days\"", "\"90 fortnights\"", "\"3m\"",
+                            "\"-1d\"", "0", "\"\""}) {
     INFO(wrong);
     const auto config = parse_agent_config("data.keep = " + std::string(wrong), "agent.toml");
     REQUIRE_FALSE(config);
