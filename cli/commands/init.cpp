@@ -73,6 +73,10 @@ struct InitOptions {
           errors,
           "a model has one task: give only one of --label, --label-from, --target, --forecast and "
           "--anomalies");
+    if (command.faults && (!command.targets.empty() || forecasts || command.anomalies))
+      append_line(errors,
+                  "--faults names classes, so it cannot be used with --target, --forecast or "
+                  "--anomalies");
     if (forecasts != ahead.has_value())
       append_line(errors,
                   "--forecast and --ahead must be used together: --forecast COLUMN --ahead 24h");
@@ -110,6 +114,9 @@ void add_init_command(CommandLine& line) {
   command.option(
       "--label-from", options->label_from, "WHERE",
       "Source of each file's label: file (its file name) or folder (the name of its folder)");
+  command.flag("--faults", into.faults,
+               "Name the faults of machines whose normal readings differ. Without --label, the "
+               "faults are the periods of `signet-agent label`");
   command.repeated("--target", into.targets, "COLUMN",
                    "Predict the number in this column; may be repeated");
   command.repeated("--forecast", options->forecast, "COLUMN",
@@ -146,6 +153,7 @@ void add_init_command(CommandLine& line) {
   command.option("--name", into.name, "NAME",
                  "Name of the job; also used to name its model files and services");
   command.examples({"signet init cellar.csv --label state > job.toml",
+                    "signet init boards --faults --name pumps > job.toml",
                     "signet init cellar.csv --forecast celsius --ahead 24h > job.toml",
                     "signet init home.csv --forecast kw --ahead 1h..24h --known celsius > job.toml",
                     "signet init recordings > job.toml"});

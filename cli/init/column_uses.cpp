@@ -159,6 +159,16 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   return "";
 }
 
+/// As with the name or the site of a machine.
+bool has_one_word_on_each_board(const SurveyedColumn& column, const TableSurvey& survey) {
+  if (column.content.kind != CellKind::Words) return false;
+  for (std::size_t row = 1; row < survey.rows; ++row)
+    if (column.cells[row] != column.cells[row - 1] &&
+        !std::ranges::binary_search(survey.board_starts, row))
+      return false;
+  return true;
+}
+
 /// As with counts of bytes: divided by their standard deviation, most values would be about equal.
 /// Single extreme values make no tail, and signed_log() does not spread values below 1.
 bool has_long_tail(const SurveyedColumn& column) {
@@ -231,8 +241,9 @@ class Chooser {
     for (const auto& use : given_) ignored.push_back(use.has_value());
     const bool series = command_.forecasts() || command_.window > 0 || command_.anomalies;
     const auto label = first(ColumnUse::Label);
-    uses_.times = find_times(survey_, ignored, first(ColumnUse::Group), series,
-                             label ? label : first(ColumnUse::Target));
+    uses_.times =
+        find_times(survey_, ignored, first(ColumnUse::Group), series || command_.marks_periods(),
+                   label ? label : first(ColumnUse::Target));
     if (series && !uses_.times.doubt.empty()) uses_.warnings.push_back(uses_.times.doubt);
     const std::size_t rows = label ? minority_rows(survey_.columns[*label]) : survey_.rows;
     for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
@@ -311,6 +322,8 @@ class Chooser {
     if (column.boards < survey_.board_starts.size()) return "some boards lack it";
     if (command_.former_columns.contains(lower_case(column.name)))
       return "only rotated files have it";
+    if (command_.faults && has_one_word_on_each_board(column, survey_))
+      return "each board has a single word, which would tie a fault to its board";
     if (is_sparse_ && is_mostly_empty(column) && !has_unfit_name(column)) return "";
     const std::string reason = objection_to(column, command_, rows);
     return reason.empty() && column.has_numbers() ? objection_to_course(column) : reason;

@@ -25,6 +25,7 @@ struct InitCommand {
   std::vector<std::string> sensor_columns;  ///< of a table with one line per reading
   std::optional<std::string> value_column;
   bool anomalies = false;
+  bool faults = false;           ///< a classifier with a normal class and levels
   std::size_t window = 0;        ///< rows of a sample; 0: as the task needs
   std::size_t agents = 0;        ///< 0: the number of boards in the data, or the default of jobs
   std::int64_t interval_ms = 0;  ///< 0: as the data need
@@ -49,7 +50,10 @@ struct InitCommand {
   bool names_readings() const { return !sensor_columns.empty() || value_column; }
   bool needs_dates() const { return forecast.ahead_ms > 0 || interval_ms > 0 || names_readings(); }
   bool needs_order() const { return forecasts() || anomalies || window > 0 || needs_dates(); }
-  bool classifies() const { return label || label_from != LabelSource::Column; }
+  bool has_labels() const { return label || label_from != LabelSource::Column; }
+  /// The classes will come from tables of periods.
+  bool marks_periods() const { return faults && !has_labels(); }
+  bool classifies() const { return has_labels() || faults; }
   bool has_task() const { return classifies() || !targets.empty() || anomalies; }
 };
 

@@ -15,6 +15,7 @@
 #include "cli/init/board_paths.hpp"
 #include "cli/init/class_list.hpp"
 #include "cli/init/examined_files.hpp"
+#include "cli/init/fault_job.hpp"
 #include "cli/init/known_rules.hpp"
 #include "cli/init/media_job.hpp"
 #include "cli/init/split_sensors.hpp"
@@ -37,6 +38,7 @@
 #include "core/input/sizes.hpp"
 #include "core/input/table/json_lines.hpp"
 #include "core/input/table/other_files.hpp"
+#include "core/job/board_figures.hpp"
 #include "core/job/media_checks.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/model/network.hpp"
@@ -171,6 +173,7 @@ Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& fil
 std::string misuse_of(const InitCommand& command, const Format& format) {
   const std::string has = command.data + " has " + std::string(format.items);
   if (command.backbone && format.name != "images") return "--backbone is for photos, but " + has;
+  if (command.faults && !format.has_columns()) return "--faults is for tables, but " + has;
   if (format.file_is_sample && (command.label || command.time_from || !command.targets.empty() ||
                                 command.group || !command.ignored.empty() || command.window > 0 ||
                                 command.interval_ms > 0 || command.names_readings()))
@@ -256,8 +259,9 @@ void note_time_shares(const TimeShares& time, const DataSpec& spec, Findings& fi
       spec.table.resamples() ? "how long a reading holds" : "the longest gap within a window"));
 }
 
-Status check_table(const std::string& path, const Job& job, const DataFiles& files,
-                   Findings& findings) {
+/// Returns the board's classes.
+Result<ClassSamples> check_table(const std::string& path, const Job& job, const DataFiles& files,
+                                 Findings& findings) {
   const DataStorage storage = scratch_storage();
   ReadFindings found;
   const auto data = read_part(job.data, path, Part::Train, files, [&](const Sources& sources) {
@@ -269,6 +273,10 @@ Status check_table(const std::string& path, const Job& job, const DataFiles& fil
     return loaded;
   });
   if (!data) return data.error();
+  if (auto fits = check_for_normalisation(job, *data); !fits)
+    return with_place({path}, fits.error());
+  if (std::string doubt = normalisation_warning(job, *data); !doubt.empty())
+    findings.warnings.push_back(std::move(doubt));
   note_time_shares(found.time_shares, job.data, findings);
   for (const auto& [name, count] : found.missing_values)
     findings.lines.push_back(quoted_text(name) + " has " + counted(count, "missing value"));
@@ -288,20 +296,42 @@ Status check_table(const std::string& path, const Job& job, const DataFiles& fil
         "a board needs at least {} held-out samples to report a result; collect more data, raise "
         "evaluate.holdout, or use test data",
         kGroupMin));
-  return {};
+  return count_classes(*data);
 }
 
 Status check_tables(const std::vector<std::string>& paths, const Job& job, const DataFiles& files,
                     Findings& findings) {
+  std::vector<ClassSamples> classes;
   for (const std::string& path : paths) {
     Findings own;
-    if (auto checked = check_table(path, job, files, own); !checked) return checked;
+    auto checked = check_table(path, job, files, own);
+    if (!checked) return checked.error();
+    classes.push_back(*std::move(checked));
     findings.has_slow_rows = findings.has_slow_rows || own.has_slow_rows;
     findings.trained_files.merge(own.trained_files);
     const std::string board = paths.size() > 1 ? printable(path) + ": " : "";
     for (const std::string& line : own.lines) findings.lines.push_back(board + line);
     for (const std::string& line : own.warnings) findings.warnings.push_back(board + line);
   }
+  if (job.data.label_column.empty() || !job.data.normal_class.empty()) return {};
+  auto doubt = doubt_of_levels(paths, classes, job, files);
+  if (!doubt) return doubt.error();
+  if (!doubt->empty()) findings.warnings.push_back(*std::move(doubt));
+  return {};
+}
+
+/// Makes the draft and its `job`, which has the sizes of the data, a job for faults.
+Status add_normal_class(const std::vector<std::string>& paths, const DataFiles& files,
+                        JobDraft& draft, Job& job, Findings& findings) {
+  const auto normal = most_frequent_class(paths, job.data, files);
+  if (!normal) return normal.error();
+  const std::vector<DraftKey> keys = fault_keys(*normal);
+  const auto classes = std::ranges::find(draft.data, "classes", &DraftKey::key);
+  draft.data.insert(classes + 1, keys.begin(), keys.end());
+  job.data.normal_class = *normal;
+  job.normalise = Normalise::Level;
+  findings.lines.push_back("the most frequent label, " + quoted_text(*normal) +
+                           ", is the normal class");
   return {};
 }
 
@@ -326,7 +356,12 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   if (job->data.gathers_classes && list_classes(sizes, draft, findings))
     return try_job(paths, draft, agents, files, findings);
   DataSizes others;
-  if (job->data.gathers_classes && classes.size() == 1 && paths.size() == 1) {
+  if (takes_labels_from_periods(job->data) && classes == std::set{job->data.normal_class}) {
+    findings.lines.emplace_back(
+        "no fault is marked yet, so a run offers no model; after the first fault, run `sudo "
+        "signet-agent label FROM TO CLASS` on its board");
+    others.classes = {*classes.begin() + " and another"};
+  } else if (job->data.gathers_classes && classes.size() == 1 && paths.size() == 1) {
     findings.warnings.push_back("this board has only the class " + quoted_text(*classes.begin()) +
                                 "; other boards must provide the other classes");
     others.classes = {*classes.begin() + " and another"};
@@ -334,6 +369,8 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   auto sized = with_sizes(*job, sizes, others);
   const auto network = sized ? Network::create(sized->model) : sized.error();
   if (!network) return network.error();
+  if (draft.needs_normal_class)
+    if (auto added = add_normal_class(paths, files, draft, *sized, findings); !added) return added;
   const auto stretch =
       draft.is_log ? choose_stretch(paths, *sized, files) : Result<std::int64_t>(0);
   if (!stretch) return stretch.error();
@@ -394,7 +431,7 @@ ExitCode run_init(const InitCommand& given) {
   if (found->format->has_columns() && !command.has_task() && !findings.lines.empty())
     return tell(findings, ExitCode::Usage,
                 "say what the model should learn: --label COLUMN for classes, --target COLUMN for "
-                "a number, --forecast COLUMN --ahead 24h, or --anomalies");
+                "a number, --forecast COLUMN --ahead 24h, --faults, or --anomalies");
   if (!draft) return tell(findings, ExitCode::Data, draft.error().message);
   const std::size_t boards = found->paths.size();
   const std::size_t agents = command.agents == 0 && boards > 1 ? boards : command.agents;

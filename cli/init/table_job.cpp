@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/init/column_uses.hpp"
+#include "cli/init/fault_job.hpp"
 #include "cli/init/giveaways.hpp"
 #include "cli/init/long_tables.hpp"
 #include "cli/init/networks.hpp"
@@ -87,7 +88,7 @@ class TableDrafter {
   /// See JobDraft::is_log.
   bool is_log() const {
     return times_.has_days && !command_.forecasts() &&
-           (command_.label || !command_.targets.empty());
+           (command_.label || command_.marks_periods() || !command_.targets.empty());
   }
 
   bool has_statistics() const {
@@ -120,13 +121,22 @@ class TableDrafter {
                            command_.label_from == LabelSource::Column && !has_whole_recordings();
     if (resamples && !command_.forecasts()) add_resample("as means over time");
     draft_.kept_classes = survey_.kept_classes;
-    if (const auto group = names(ColumnUse::Group);
-        !group.empty() && survey_.table.interval_ms > 0 && window() == 0)
+    const auto group = names(ColumnUse::Group);
+    if (group.empty() || window() > 0) return;
+    if (survey_.table.interval_ms > 0) {
       add("group", config::toml_text(group.front()), "one row per interval and value");
+    } else if (command_.marks_periods()) {
+      add("group", config::toml_text(group.front()), "a period may name one of these machines");
+    }
   }
 
   void add_task() {
-    if (command_.classifies()) {
+    if (command_.marks_periods()) {
+      draft_.name = "faults";
+      add("classes", R"("gather")", "collect the classes from all boards' periods");
+      for (DraftKey& key : fault_keys(kNormalWithoutLabels)) draft_.data.push_back(std::move(key));
+    } else if (command_.classifies()) {
+      draft_.needs_normal_class = command_.faults;
       draft_.name = command_.label ? names(ColumnUse::Label).front() : "classes";
       if (command_.label) add("label", config::toml_text(draft_.name));
       if (!command_.label)
@@ -181,7 +191,7 @@ class TableDrafter {
       for (const std::string& name : names(ColumnUse::Time))
         if (!times_are_used) ignored.push_back(name);
       for (const std::string& name : names(ColumnUse::Group))
-        if (window() == 0) ignored.push_back(name);
+        if (window() == 0 && !command_.marks_periods()) ignored.push_back(name);
       if (!ignored.empty()) add("ignore", toml_list(ignored), "all other columns are inputs");
     }
     if (const auto words = names(ColumnUse::Category); !words.empty())
@@ -253,7 +263,8 @@ class TableDrafter {
     const auto is_complete = [&](std::size_t i) {
       return 10 * survey_.columns[i].sorted_values().size() > 9 * survey_.rows;
     };
-    return window() == 0 && features() > kRampedMax && 2 * features() <= kWhitenedMax &&
+    return !command_.faults && window() == 0 && features() > kRampedMax &&
+           2 * features() <= kWhitenedMax &&
            (!survey_.is_whole || survey_.rows_per_board() >= 5 * kDirectionSamplesMin) &&
            std::ranges::all_of(uses_.with(ColumnUse::Feature), is_complete);
   }
@@ -338,6 +349,10 @@ Status check_inputs(const InitCommand& command, const TableSurvey& survey, const
     return Error{ErrorKind::Mismatch,
                  "--ahead was given as a duration, but the table has no time column; give --ahead "
                  "as a number of rows"};
+  if (command.marks_periods() && !uses.times.has_days)
+    return Error{ErrorKind::Mismatch,
+                 "--faults without --label marks faults by their times, but no column has dates; "
+                 "log the time of each row, or name a column of labels with --label"};
   if (command.forecasts() || !uses.with(ColumnUse::Feature).empty()) return {};
   return Error{ErrorKind::Mismatch,
                std::string("no numeric column is left to learn from; ") +
@@ -370,7 +385,12 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
                              std::to_string(rows));
   findings.has_slow_rows = command.needs_order() && uses->times.changes_pace;
   TableDrafter drafter(command, *survey, *uses);
-  findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
+  // A fault often shows in a single sensor.
+  if (!command.faults) findings.warnings = find_giveaways(*survey, *uses, drafter.ahead_rows());
+  if (const auto series = uses->times.series; command.faults && series)
+    findings.warnings.push_back(
+        "all groups of " + quoted_text(survey->columns[*series].name) +
+        " on a board share one level; if these machines differ, give each its own log and agent");
   for (const auto* more : {&survey->warnings, &uses->warnings})
     findings.warnings.insert(findings.warnings.end(), more->begin(), more->end());
   if (std::string doubt = doubt_of_group(command, *survey, *uses); !doubt.empty())

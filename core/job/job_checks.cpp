@@ -273,11 +273,13 @@ void check_series(const Job& job, Rules& rules) {
   rules.need(series.stretch_ms == 0 || !series.windows() || series.derive == Derive::Statistics,
              {"data.stretch", "data.window"},
              "is for single rows and for data.derive = \"statistics\": remove this key");
-  rules.need(series.windows() || job.data.table.interval_ms > 0 ||
-                 (series.group_column.empty() && series.gap_s == 0),
-             {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},
-             "has no effect without data.window, because each row is then a separate sample: "
-             "remove this key, or add data.window");
+  // A period may be limited to one group.
+  const bool group_has_use = series.group_column.empty() || takes_labels_from_periods(job.data);
+  rules.need(
+      series.windows() || job.data.table.interval_ms > 0 || (group_has_use && series.gap_s == 0),
+      {series.gap_s > 0 ? "data.gap_s" : "data.group", "data.window"},
+      "has no effect without data.window, because each row is then a separate sample: "
+      "remove this key, or add data.window");
   if (!series.keeps_windows() || job.model.input.empty()) return;
   const std::string rows = std::to_string(series.rows);
   std::size_t inputs = 1;
