@@ -13,6 +13,7 @@
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
+#include "core/input/periods/period_files.hpp"
 #include "core/input/sizes.hpp"
 #include "core/job/board_figures.hpp"
 #include "core/job/privacy_checks.hpp"
@@ -116,7 +117,8 @@ Result<std::vector<BoardPath>> find_boards(const std::string& folder, const std:
     return with_remedy(with_prefix("--boards: ", entries.error()),
                        "give a folder that contains one file or subfolder for each board");
   std::erase_if(*entries, [&](const std::string& entry) {
-    return is_system_file(entry) || (test && is_same_file(root + entry, *test));
+    return is_system_file(entry) || is_period_file(entry) ||
+           (test && is_same_file(root + entry, *test));
   });
   const Format& known = format_named(format);
   const auto has_ending = [&](const std::string& entry) {
@@ -184,6 +186,9 @@ Result<std::vector<BoardPath>> training_paths(const SimulateCommand& command, co
       [&](const std::string& folder) {
         auto entries = list_folder(folder);
         if (entries) std::erase(*entries, job.data.series.known_file);
+        // The reading of its board remarks on such a file.
+        if (entries && takes_labels_from_periods(job.data))
+          std::erase_if(*entries, is_misnamed_period_file);
         return entries;
       },
       remarks);

@@ -10,6 +10,9 @@ add_library(signet_input STATIC
   features/backbone.cpp features/categories.cpp features/column_order.cpp features/forecast.cpp features/labels.cpp
   features/missing.cpp features/model_checks.cpp features/recent.cpp features/row_interval.cpp features/row_order.cpp
   features/known_columns.cpp features/logarithms.cpp features/recordings.cpp features/resample.cpp
+  features/periods.cpp
+  periods/log_periods.cpp periods/period.cpp periods/period_files.cpp periods/period_table.cpp
+  periods/period_times.cpp
   resampling/interval_means.cpp resampling/log_pace.cpp
   resampling/log_silences.cpp resampling/sensor_rhythm.cpp
   features/step.cpp features/time_features.cpp features/windows.cpp

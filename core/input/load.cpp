@@ -20,6 +20,7 @@
 #include "core/input/forecast_targets.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/outliers.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/input/rotated_logs.hpp"
 
 namespace signet {
@@ -43,6 +44,8 @@ class DatasetBuilder final : public RowSink {
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
     time_ms_.reset();
+    if (reading_.found.periods != nullptr && reading_.has_labels())
+      periods_ = reading_.found.periods->finder_of(reading_.source);
     if (!shape_.empty() || layout.shape.empty()) return {};
     shape_ = layout.shape;
     notes_.columns = layout.columns;
@@ -108,7 +111,8 @@ class DatasetBuilder final : public RowSink {
     if (data.size() == 0 && !sharded_) return no_samples();
     if (const std::uint64_t wanted = reading_.options.selection.newest;
         wanted > 0 && wanted <= data.size())
-      if (const auto indices = newest(data.size()); wanted < data.size()) data = data.pick(indices);
+      if (const auto indices = newest(data.size()); indices.size() < data.size())
+        data = data.pick(indices);
     if (storage_.shards > 1 && !sharded_) data = data.shard(storage_.shard, storage_.shards);
     Normalisation order;
     order.classes = notes_.classes;
@@ -165,6 +169,7 @@ class DatasetBuilder final : public RowSink {
     if (row.time && row.time->has_date)
       time_ms_ = row.time->latest_utc_ms(reading_.options.selection.local_offset_ms);
     times_ms_.push_back(time_ms_.value_or(0));
+    is_marked_.push_back(row.time && row.time->has_date && periods_.needs(*row.time));
   }
 
   /// The same, but whatever the board's time zone is. Rows before the first date have that date.
@@ -176,20 +181,26 @@ class DatasetBuilder final : public RowSink {
       ms.push_back(is_dated ? row.time->latest_utc_ms(0) : ms.back());
   }
 
-  /// The indices of the newest samples, in ascending order.
+  /// The indices of the newest samples and of those that a period needs, in ascending order.
   std::vector<std::size_t> newest(std::size_t samples) {
     using Entry = std::pair<std::int64_t, std::size_t>;
     std::priority_queue<Entry, std::vector<Entry>, std::greater<>> kept;
     for (std::size_t i = 0; i < samples; ++i) {
-      const std::size_t row = last_rows_.empty() ? i : static_cast<std::size_t>(last_rows_[i]);
-      kept.emplace(reading_.options.selection.by_time ? times_ms_[row] : 0, i);
+      kept.emplace(reading_.options.selection.by_time ? times_ms_[row_of(i)] : 0, i);
       if (kept.size() > reading_.options.selection.newest) kept.pop();
     }
     reading_.found.selected_since_ms = kept.top().first;
     std::vector<std::size_t> indices;
     for (; !kept.empty(); kept.pop()) indices.push_back(kept.top().second);
+    for (std::size_t i = 0; i < samples; ++i)
+      if (is_marked_[row_of(i)]) indices.push_back(i);
     std::ranges::sort(indices);
+    indices.erase(std::unique(indices.begin(), indices.end()), indices.end());
     return indices;
+  }
+
+  std::size_t row_of(std::size_t sample) const {
+    return last_rows_.empty() ? sample : static_cast<std::size_t>(last_rows_[sample]);
   }
 
   Status treat_outliers() {
@@ -306,6 +317,8 @@ class DatasetBuilder final : public RowSink {
   bool forecasts_ = spec_.series.forecasts() && reading_.options.answers;
   PackedNumbers times_ms_, last_rows_;  // of each row, and of each window
   std::optional<std::int64_t> time_ms_;
+  PeriodFinder periods_;
+  std::vector<bool> is_marked_;  // like times_ms_; see Period::needs()
   std::optional<Error> first_problem_;
   std::uint64_t expected_, seen_ = 0, unanswered_ = 0, torn_ = 0;
   std::size_t targets_count_ = 0, stored_ = 0;
@@ -341,6 +354,8 @@ Result<Dataset> load_dataset(Reading& reading, Sources sources, Part part,
   if (!found) return found.error();
   const Format& format = **found;
   const std::string first = sources.files.at(0).path;
+  const bool has_no_answers = reading.spec.classes == 0 && reading.spec.target_columns.empty();
+  if (part == Part::Train && has_no_answers) reading.needs_normal_rows = true;
   DataStorage collecting = storage;
   if (format.file_is_sample)
     if (auto selected =

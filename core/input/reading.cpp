@@ -15,6 +15,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/media/aided_pass.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/input/reading_cache.hpp"
 #include "core/input/stream.hpp"
 
@@ -60,7 +61,8 @@ Status read_or_recall(Reading& reading, const Format& of_job, RowSink& sink) {
 
 /// True for errors that a single row of a file may have caused.
 bool is_of_contents(const Error& error) {
-  return error.kind == ErrorKind::Malformed || error.kind == ErrorKind::Mismatch;
+  return (error.kind == ErrorKind::Malformed || error.kind == ErrorKind::Mismatch) &&
+         !is_of_periods(error);
 }
 
 /// The result of a reading without rows. A wrong header comes first, because a board may report it.
@@ -92,6 +94,28 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
                   "correct the job or the files (docs/recording.md), or use data.rename in the "
                   "board's agent.toml",
                   Cause::ColumnNotInHeader);
+}
+
+/// Reads the tables of periods, if the pass uses them. An anomaly model only minds an error in
+/// them once its log has shown a date.
+Status read_periods(Reading& reading, const Sources& sources) {
+  const DataSpec& spec = reading.spec;
+  const bool labels = reading.has_labels() && takes_labels_from_periods(spec);
+  const auto has_tables = [](const Source& file) { return !file.period_tables.empty(); };
+  const bool leaves_out = reading.needs_normal_rows && !has_independent_rows(spec) &&
+                          std::ranges::any_of(sources.files, has_tables);
+  if (!labels && !leaves_out) return {};
+  auto periods =
+      std::make_shared<LogPeriods>(spec, sources.files, reading.files,
+                                   labels ? LogPeriods::Use::Labels : LogPeriods::Use::LeaveOut);
+  if (labels && !periods->problem()) return periods->problem();
+  const bool is_needed = labels || !periods->tables().empty() || !periods->problem();
+  if (is_needed) {
+    reading.found.periods = std::move(periods);
+  } else {
+    for (const std::string& remark : periods->remarks()) reading.remark(remark);
+  }
+  return {};
 }
 
 }  // namespace
@@ -160,6 +184,7 @@ Status read_rows(Reading& reading, const Sources& sources, RowSink& sink) {
   reading.sources_count = sources.files.size();
   for (const std::string& remark : sources.remarks) reading.remark(remark);
   if (reading.options.trained != nullptr) reading.found.units = reading.options.trained->rows.units;
+  if (auto read = read_periods(reading, sources); !read) return read;
   std::vector<std::unique_ptr<RowSink>> steps;
   RowSink* first = &sink;
   for (std::size_t i = feature_steps().size(); i-- > 0;)

@@ -12,6 +12,7 @@
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/log_order.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/input/survey.hpp"
 
 namespace signet {
@@ -151,6 +152,7 @@ bool RotatedLogs::remove_misfits(Sources& sources) {
 }
 
 bool RotatedLogs::remove_versions(Sources& sources, const Error& error) {
+  if (is_of_periods(error)) return false;
   const auto is_old = [this](const Source& file) { return is_version(file); };
   if (std::ranges::all_of(sources.files, is_old) || std::erase_if(sources.files, is_old) == 0)
     return false;

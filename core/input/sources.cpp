@@ -15,6 +15,7 @@
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/periods/period_files.hpp"
 
 namespace signet {
 namespace sources_detail {
@@ -47,10 +48,42 @@ bool is_period(const std::string& folder, const std::string& name) {
 
 class Finder {
  public:
-  Finder(const Format& format, const ListFolder& list, bool rotated, bool trees)
-      : format_(format), list_(list), rotated_(rotated), trees_(trees || format.file_is_sample) {}
+  Finder(const Format& format, const DataSpec& spec, const ListFolder& list, bool rotated)
+      : format_(format),
+        list_(list),
+        rotated_(rotated),
+        trees_(spec.table.label_from != LabelSource::Column || format.file_is_sample),
+        needs_periods_(takes_labels_from_periods(spec)) {}
 
   Status add(const std::string& path, Part part) {
+    const std::size_t before = found_.files.size();
+    names_periods_ = is_periods(name_part(path));
+    if (auto added = add_path(path, part); !added) return added;
+    if (format_.has_columns() && path != "-") add_period_tables(path, before);
+    return {};
+  }
+
+  Sources finish(const std::string& known_file) && {
+    // A shell may have expanded a pattern.
+    const auto is_beside = [&](const std::string& path) {
+      return is_periods(name_part(path)) ||
+             (!known_file.empty() && unrotated(name_part(path)) == unrotated(known_file));
+    };
+    if (!std::ranges::all_of(found_.files, is_beside, &Source::path))
+      std::erase_if(found_.files, [&](const Source& file) { return is_beside(file.path); });
+    for (auto& [why, paths] : skipped_) {
+      std::erase_if(paths, is_beside);
+      if (paths.empty()) continue;
+      found_.remarks.push_back(
+          printable(paths[0]) +
+          (paths.size() > 1 ? " and " + std::to_string(paths.size() - 1) + " more are" : " is") +
+          " ignored, because " + why);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  Status add_path(const std::string& path, Part part) {
     const auto& names = listing(as_folder(path));
     if (names) return add_folder(as_folder(path), part);
     if (names.error().kind == ErrorKind::Denied) return names.error();
@@ -68,24 +101,25 @@ class Finder {
     return {};
   }
 
-  Sources finish(const std::string& known_file) && {
-    const auto is_known = [&](const std::string& path) {
-      return !known_file.empty() && unrotated(name_part(path)) == unrotated(known_file);
-    };
-    if (!std::ranges::all_of(found_.files, is_known, &Source::path))
-      std::erase_if(found_.files, [&](const Source& file) { return is_known(file.path); });
-    for (auto& [why, paths] : skipped_) {
-      std::erase_if(paths, is_known);
-      if (paths.empty()) continue;
-      found_.remarks.push_back(
-          printable(paths[0]) +
-          (paths.size() > 1 ? " and " + std::to_string(paths.size() - 1) + " more are" : " is") +
-          " ignored, because " + why);
-    }
-    return std::move(found_);
+  bool is_periods(const std::string& name) const {
+    return is_period_file(name) || (needs_periods_ && is_misnamed_period_file(name));
   }
 
- private:
+  /// Gives the files from `first` on, which are those of `path`, their tables of periods.
+  void add_period_tables(const std::string& path, std::size_t first) {
+    const ListFolder list = [this](const std::string& folder) {
+      return listing(folder == "." ? "" : folder);
+    };
+    PeriodFiles tables(path, list);
+    for (Source& file : std::span(found_.files).subspan(first))
+      file.period_tables = tables.tables_of(file.path);
+    if (!needs_periods_) return;
+    for (const std::string& other : tables.unread())
+      found_.remarks.push_back(printable(other) + " is ignored, because the periods of " +
+                               printable(path) + " belong in " + printable(tables.table()) +
+                               "; if it has them, rename it");
+  }
+
   const Result<Names>& listing(const std::string& folder) {
     auto at = listings_.find(folder);
     if (at == listings_.end())
@@ -116,6 +150,7 @@ class Finder {
     for (const std::string& name : *names) {
       const std::string plain = without_gz(name);
       if (name.ends_with('/') || is_system_file(name)) continue;
+      if (is_periods(name) && !names_periods_) continue;
       const bool is_twin = plain != name && std::ranges::binary_search(*names, plain);
       if (is_twin && wanted(plain)) continue;
       if (wanted(name) || wanted(plain)) {
@@ -296,7 +331,8 @@ class Finder {
 
   const Format& format_;
   const ListFolder& list_;
-  bool rotated_, trees_;
+  bool rotated_, trees_, needs_periods_;
+  bool names_periods_ = false;  // the current path asks for such files
   std::map<std::string, Result<Names>> listings_;
   Sources found_;
   std::string items_{format_.has_columns() ? "tables" : format_.items}, test_folder_;
@@ -316,8 +352,7 @@ Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string
                              const ListFolder& list, bool rotated) {
   const auto known = find_format(spec.format);
   if (!known) return known.error();
-  sources_detail::Finder finder(**known, list, rotated,
-                                spec.table.label_from != LabelSource::Column);
+  sources_detail::Finder finder(**known, spec, list, rotated);
   for (const std::string& path : paths)
     if (auto added = finder.add(path, part); !added) return added.error();
   Sources found = std::move(finder).finish(spec.series.known_file);

@@ -293,7 +293,7 @@ Status stream_samples(const DataSpec& spec, const Sources& sources, const DataFi
   Reading reading{spec,
                   files,
                   {.answers = false,
-                   .wants_times = sink.follows(),
+                   .wants_times = sink.wants_times(),
                    .trained = sink.trained(),
                    .is_followed = sink.follows(),
                    .sink = &sink}};

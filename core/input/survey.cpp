@@ -29,6 +29,8 @@ class Surveyor final : public RowSink {
     survey.samples += usable && row.ends_sample ? 1 : 0;
     if (!row.time || !row.time->has_date) return {};
     const std::int64_t at = row.time->latest_utc_ms(reading_.options.selection.local_offset_ms);
+    if (at <= survey.oldest_ms.value_or(at)) survey.oldest = *row.time;
+    if (at >= survey.newest_ms.value_or(at)) survey.newest = *row.time;
     survey.oldest_ms = std::min(at, survey.oldest_ms.value_or(at));
     survey.newest_ms = std::max(at, survey.newest_ms.value_or(at));
     survey.ambiguous_dates = survey.ambiguous_dates || row.time->is_ambiguous();
@@ -54,7 +56,9 @@ Result<FileSurvey> survey_file(const DataSpec& spec, const Source& source, const
   options.several = true;
   Reading reading{spec, files, std::move(options)};
   Surveyor surveyor(reading);
-  const Status read = read_rows(reading, {{source}}, surveyor);
+  Source alone = source;
+  alone.period_tables.clear();  // They change without the file.
+  const Status read = read_rows(reading, {{alone}}, surveyor);
   // A file may be too short for a window.
   if (!read && !surveyor.finished) return read.error();
   return std::move(surveyor.survey);

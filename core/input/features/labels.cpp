@@ -207,7 +207,8 @@ class LabelStep final : public RowFilter {
 }  // namespace
 
 std::unique_ptr<RowSink> make_labels(Reading& reading, RowSink& next) {
-  return reading.has_labels() ? std::make_unique<LabelStep>(reading, next) : nullptr;
+  const bool needed = reading.has_labels() && !takes_labels_from_periods(reading.spec);
+  return needed ? std::make_unique<LabelStep>(reading, next) : nullptr;
 }
 
 }  // namespace signet

@@ -1,7 +1,9 @@
-// Drops the rows that are older than data.keep. A row without a date goes with the previous one.
+// Drops the rows that are older than data.keep, unless a labelled period needs them. A row without
+// a date goes with the previous one.
 #include <memory>
 
 #include "core/input/features/step.hpp"
+#include "core/input/periods/log_periods.hpp"
 
 namespace signet {
 namespace {
@@ -12,17 +14,21 @@ class RecentStep final : public RowFilter {
 
   Status begin(const RowLayout& layout) override {
     old_ = false;
+    if (reading().found.periods != nullptr && reading().has_labels())
+      periods_ = reading().found.periods->finder_of(reading().source);
     return RowFilter::begin(layout);
   }
 
   Status add(InputRow& row) override {
     const RowSelection& selection = reading().options.selection;
     if (row.time && row.time->has_date)
-      old_ = row.time->latest_utc_ms(selection.local_offset_ms) < *selection.since_ms;
+      old_ = row.time->latest_utc_ms(selection.local_offset_ms) < *selection.since_ms &&
+             !periods_.needs(*row.time);
     return old_ ? Status() : RowFilter::add(row);
   }
 
  private:
+  PeriodFinder periods_;
   bool old_ = false;
 };
 

@@ -8,7 +8,8 @@
 namespace signet {
 
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
-MakeStep make_backbone, make_row_interval, make_model_checks, make_resample, make_known_columns;
+MakeStep make_backbone, make_row_interval, make_model_checks, make_resample, make_known_columns,
+    make_periods;
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
     make_row_order, make_windows, make_categories, make_forecast, make_recordings, make_logarithms;
 
@@ -24,6 +25,7 @@ std::span<const FeatureStep> feature_steps() {
       {"row_order", make_row_order},
       {"resample", make_resample},
       {"row_interval", make_row_interval},
+      {"periods", make_periods},
       {"known_columns", make_known_columns},
       {"windows", make_windows},
       {"recordings", make_recordings},

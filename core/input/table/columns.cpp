@@ -132,6 +132,15 @@ class ColumnFinder {
     return {};
   }
 
+  std::string remedy_of_absent(ColumnRole role) const {
+    if (!reading_.options.answers)
+      return "correct the header, or use the columns that the model was trained on";
+    if (role != ColumnRole::Label || reading_.options.trained != nullptr)
+      return "correct the job or the header";
+    return "correct the job or the header; for logs without labels, `signet init --faults` writes "
+           "a job that learns from marked periods";
+  }
+
   /// Gives a role to the column with this name. Keeps the first error.
   std::size_t take(const std::string& name, const std::string& what, ColumnRole role,
                    std::size_t slot = 0) {
@@ -149,10 +158,7 @@ class ColumnFinder {
       taken_ =
           mismatch("the " + what + " column " + quoted_text(name) + " is " +
                        (count == 0 ? "not" : std::to_string(count) + " times") + " in the header",
-                   count > 0 ? "give each column its own name"
-                   : reading_.options.answers
-                       ? "correct the job or the header"
-                       : "correct the header, or use the columns that the model was trained on",
+                   count > 0 ? "give each column its own name" : remedy_of_absent(role),
                    count == 0 ? Cause::ColumnNotInHeader : Cause::None);
     return 0;
   }
@@ -165,7 +171,8 @@ class ColumnFinder {
         columns_.times.push_back(take(name, "time", ColumnRole::Unused));
     if (!spec_.series.group_column.empty())
       columns_.group = take(spec_.series.group_column, "group", ColumnRole::Unused);
-    if (reading_.has_labels() && spec_.table.label_from == LabelSource::Column)
+    if (reading_.has_labels() && spec_.table.label_from == LabelSource::Column &&
+        !takes_labels_from_periods(spec_))
       take(spec_.label_column, "label", ColumnRole::Label);
     // A forecast takes its targets from the features of later rows.
     const bool forecasts = spec_.series.forecasts();
@@ -307,8 +314,9 @@ class ColumnFinder {
     if (!columns_.times.empty() || (!columns_.needs_times && !reading_.wants_times())) return {};
     std::vector<TimeCandidate> candidates;
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      const bool answer = (spec_.classes > 0 && names_[i] == spec_.label_column) || is_target(i);
-      if (!answer && i != columns_.group)
+      const bool is_label =
+          spec_.classes > 0 && names_[i] == spec_.label_column && !takes_labels_from_periods(spec_);
+      if (!is_label && !is_target(i) && i != columns_.group)
         candidates.push_back({i, contents_[i], ignored_.contains(names_[i])});
     }
     const TimeChoice choice = choose_time_columns(candidates);

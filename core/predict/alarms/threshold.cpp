@@ -20,6 +20,7 @@ Status learn_normal(const std::string& path, const PredictIo& io, Predictor& pre
   auto sources = find_unlabelled(spec, {path}, io.files);
   if (!sources) return sources.error();
   Reading reading{spec, io.files, {.answers = false}};
+  reading.needs_normal_rows = true;
   const auto data = load_dataset(reading, *std::move(sources), Part::Any, {});
   if (!data) return data.error();
   for (const std::string& line : reservations(data->notes())) io.warn(line);

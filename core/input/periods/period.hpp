@@ -1,0 +1,47 @@
+// Loggers write no labels, and an owner learns of a fault afterwards. A table of periods beside the
+// log says from when to when a machine had which fault. period_files.hpp finds such tables,
+// period_table.hpp parses one, log_periods.hpp matches them with rows, and features/periods.cpp
+// labels the rows or leaves them out.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "core/base/result.hpp"
+#include "core/input/table/written_time.hpp"
+
+namespace signet {
+
+/// A line of a table of periods. Its times have dates, and either both or neither have an offset.
+struct Period {
+  FilePlace place;
+  WrittenTime from;
+  std::optional<WrittenTime> to = {};  ///< excluded; none: the period is still going on
+  std::string label = {};              ///< "": its rows are left out
+  std::string group = {};              ///< "": it applies to all groups
+
+  /// True if it has a moment from `first` to `last`, or within `margin_ms` of them. Times with
+  /// offsets are compared as instants, and all others by their clocks as written.
+  bool touches(const WrittenTime& first, const WrittenTime& last, std::int64_t margin_ms) const;
+  bool contains(const WrittenTime& time) const { return touches(time, time, 0); }
+  bool applies_to(std::string_view row_group) const { return group.empty() || group == row_group; }
+  /// True if data.keep and data.delete_old must keep a row from `first` to `last` for its sake.
+  bool needs(const WrittenTime& first, const WrittenTime& last) const {
+    return !label.empty() && touches(first, last, kMsPerDay);
+  }
+  /// False if comparing it with this time of a log would be a guess: one of them has no offset,
+  /// and the other is not a local time of the log.
+  bool shares_clock(const WrittenTime& time) const;
+};
+
+/// The error for two periods with different labels that have a moment in common.
+Error conflict_of(const Period& period, const Period& other);
+
+/// The moment that decides the period of a row: its time, or the middle of its data.interval.
+WrittenTime deciding_time(const DataSpec& spec, const WrittenTime& row_time);
+
+/// A time as people and spreadsheets write it, such as 2026-03-04 14:05:00.
+std::string period_time_text(const WrittenTime& time);
+
+}  // namespace signet
