@@ -1,6 +1,7 @@
 #include "agent/data/board_data.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "agent/data/data_keys.hpp"
@@ -59,6 +60,18 @@ Error with_other_log(Error error) {
       std::move(error),
       "if this job needs another log, put the line \"JOB\" = \"PATH\" into the table "
       "[data.paths] at the end of agent.toml, and restart the agent");
+}
+
+/// Of the files, and then of their tables of periods.
+std::vector<FileStamp> stamps_of(const std::vector<Source>& files) {
+  std::vector<FileStamp> stamps;
+  std::set<std::string> tables;
+  for (const Source& file : files) {
+    stamps.push_back(stamp_of(file.path));
+    tables.insert(file.period_tables.begin(), file.period_tables.end());
+  }
+  for (const std::string& table : tables) stamps.push_back(stamp_of(table));
+  return stamps;
 }
 
 /// Parsing needs much more memory than its result.
@@ -222,7 +235,7 @@ void BoardData::open_cache(const DataSpec& spec, const std::vector<Source>& file
 std::string BoardData::saved_copy_key(const std::vector<Source>& files) const {
   std::uint64_t key =
       settings_key(format_->has_columns() ? without_sizes(spec_) : spec_, shard_, machine_);
-  for (const Source& file : files) key = mix(key, file_key(stamp_of(file.path)));
+  for (const FileStamp& stamp : stamps_of(files)) key = mix(key, file_key(stamp));
   return std::to_string(key);
 }
 
@@ -276,7 +289,7 @@ Result<Dataset> BoardData::read() {
   auto sources = find_sources(spec_, {path_}, Part::Train, files.list, true);
   if (!sources) return sources.error();
   if (!format_->file_is_sample) files_ = sources->files;
-  for (const Source& file : files_) stamps_.push_back(stamp_of(file.path));
+  stamps_ = stamps_of(files_);
   needed_file_ = false;
   open_cache(spec_, sources->files);
   return_large_blocks();

@@ -9,6 +9,7 @@
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/wall_clock.hpp"
 
@@ -87,6 +88,24 @@ void Retention::select_newest() {
     if (samples_of(file) == 0) file.selected = samples == 0 || file.stamp.changed >= changed;
 }
 
+/// A file that the job cannot read has none.
+bool Retention::has_marked_rows(const File& file, const LogPeriods& periods, const Source& source) {
+  const PeriodFinder finder = periods.finder_of(source);
+  if (finder.empty()) return false;
+  const auto& survey = survey_of(file);
+  if (!survey || !survey->oldest_ms) return false;
+  return survey->ambiguous_dates || finder.needs_any(survey->oldest, survey->newest);
+}
+
+Status Retention::select_marked(const std::vector<Source>& files) {
+  if (!takes_labels_from_periods(spec_)) return {};
+  const LogPeriods periods(spec_, files, machine_, LogPeriods::Use::Labels);
+  if (!periods.problem()) return periods.problem();
+  for (File& file : files_)
+    file.is_marked = !file.selected && has_marked_rows(file, periods, files[file.by_name]);
+  return {};
+}
+
 Status Retention::select(std::vector<Source>& files, RowSelection& selection,
                          const ReadOptions& options) {
   const WallClock now = wall_clock();
@@ -96,7 +115,10 @@ Status Retention::select(std::vector<Source>& files, RowSelection& selection,
   files_.clear();
   for (const Source& source : files) {
     const FileStamp stamp = stamp_of(source.path);
-    files_.push_back({stamp, files_.size(), !stamp.exists() || time_since(stamp) <= rules_.age});
+    files_.push_back({.stamp = stamp,
+                      .by_name = files_.size(),
+                      .selected = !stamp.exists() || time_since(stamp) <= rules_.age,
+                      .period_tables = source.period_tables});
   }
   std::erase_if(surveys_, [](const auto& known) { return !stamp_of(known.first).exists(); });
   std::ranges::stable_sort(files_, {}, [](const File& file) { return file.stamp.changed; });
@@ -104,14 +126,16 @@ Status Retention::select(std::vector<Source>& files, RowSelection& selection,
   cache_ = options.cache;
   if (rules_.samples > 0) select_newest();
   cache_ = nullptr;
+  if (auto marked = select_marked(files); !marked) return marked;
   if (rules_.age > Duration::zero()) selection.since_ms = since_ms_;
   selection.newest = rules_.samples;
   selection.by_time = by_time_;
   selection.local_offset_ms = offset_ms_;
   files.clear();
   for (const File& file : files_)
-    if (file.selected) files.push_back({file.stamp.path});
-  if (!files.empty()) return {};
+    if (file.selected || file.is_marked)
+      files.push_back({.path = file.stamp.path, .period_tables = file.period_tables});
+  if (std::ranges::any_of(files_, &File::selected)) return {};
   return Error{ErrorKind::Missing,
                files_.back().stamp.path +
                    ": even the newest file is older than data.keep allows; "
@@ -214,23 +238,55 @@ void Retention::add_doubts_of_job(const std::string& job, const std::string& pat
                                 "age, such as \"90 days\"";
 }
 
+/// Another job may reach the same files by a path that has other tables. While a table cannot be
+/// read, any file may have its rows.
+void Retention::add_doubts_of_periods(const std::map<std::string, std::string>& other_jobs,
+                                      std::map<std::string, std::string>& doubts) {
+  std::map<std::string, std::vector<std::string>> of_others;
+  for (const auto& [job, path] : other_jobs)
+    if (const auto its = find_sources(spec_, {path}, Part::Train, machine_.list, true);
+        its && !path.empty())
+      for (const Source& source : its->files)
+        for (const std::string& table : source.period_tables)
+          of_others[real_path(source.path)].push_back(table);
+  std::vector<Source> sources;
+  for (const File& file : files_) {
+    std::vector<std::string> tables = of_others[real_path(file.stamp.path)];
+    tables.insert(tables.end(), file.period_tables.begin(), file.period_tables.end());
+    sources.push_back({.path = file.stamp.path, .period_tables = std::move(tables)});
+  }
+  const LogPeriods periods(spec_, sources, machine_, LogPeriods::Use::Labels);
+  for (std::size_t i = 0; i < files_.size(); ++i) {
+    File& file = files_[i];
+    if (file.selected || sources[i].period_tables.empty()) continue;
+    file.is_marked = has_marked_rows(file, periods, sources[i]);
+    const auto& survey = survey_of(file);
+    if (!periods.problem()) {
+      doubts[file.stamp.path] = "it may have a marked fault: " + periods.problem().error().message;
+    } else if (survey && !survey->oldest_ms && !periods.finder_of(sources[i]).empty()) {
+      doubts[file.stamp.path] = "it may have a marked fault, and this job finds no dates in it";
+    }
+  }
+}
+
 void Retention::delete_old(const std::vector<std::string>& columns,
                            const std::map<std::string, std::string>& header_files,
                            const std::map<std::string, std::string>& other_jobs) {
   std::map<std::string, std::string> doubts;
   for (const auto& [job, path] : other_jobs) add_doubts_of_job(job, path, doubts);
+  add_doubts_of_periods(other_jobs, doubts);
   for (const auto& [table, path] : header_files)
     doubts[path] = "it contains the header line that newer files need";
   // All files are judged first, because one may need the header of another.
   for (const File& file : files_) {
-    if (file.selected || doubts.contains(file.stamp.path)) continue;
+    if (file.selected || file.is_marked || doubts.contains(file.stamp.path)) continue;
     const std::string doubt = doubt_of_contents(file, columns);
     doubts[file.stamp.path] = doubt.empty() ? doubt_of_age(file) : doubt;
   }
   for (const File& file : files_) {
     const std::string& path = file.stamp.path;
     std::string& doubt = doubts[path];
-    if (file.selected) {
+    if (file.selected || file.is_marked) {
       doubt.clear();
       continue;
     }
