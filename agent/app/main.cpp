@@ -27,6 +27,7 @@
 #include "agent/finder/finder.hpp"
 #include "agent/join/introduce.hpp"
 #include "agent/join/join.hpp"
+#include "agent/label/label.hpp"
 #include "agent/model/normal_rows.hpp"
 #include "agent/model/stored_model.hpp"
 #include "agent/privacy/board_privacy.hpp"
@@ -374,6 +375,8 @@ int main(int argc, char** argv) {
   }
   if (const auto* doctor = std::get_if<signet::DoctorOptions>(&parsed))
     return static_cast<int>(signet::run_doctor(*doctor));
+  if (const auto* label = std::get_if<signet::LabelOptions>(&parsed))
+    return static_cast<int>(signet::run_label(*label, signet::kServiceFolder));
   if (const auto* allow = std::get_if<signet::AllowOptions>(&parsed))
     return static_cast<int>(signet::run_allow(*allow));
   if (const auto* bench = std::get_if<signet::BenchOptions>(&parsed))

@@ -105,6 +105,36 @@ CommandOptions add_doctor(CommandParser& parser, DoctorOptions& options) {
   return doctor;
 }
 
+CommandOptions add_label(CommandParser& parser, LabelOptions& options) {
+  auto label = parser.add(
+      "label", "Mark a period of this board's log as a fault, or list the marked periods.");
+  label.examples({"sudo signet-agent label '2026-03-04 14:05' '2026-03-04 14:40' clog",
+                  "signet-agent label --config agent.toml"});
+  label.list(
+      "period", options.period, "FROM TO CLASS",
+      "Two times by the log's clock, and the name of the fault. TO is excluded, and '' means "
+      "that the fault is still going on. The CLASS '' leaves the rows out, as for a repair");
+  label.option("--config", options.config_file, "FILE",
+               "Configuration file of the agent; default: /etc/signet/agent.toml");
+  label.option("--job", options.job, "NAME", "Use the log of this job, if the board has several");
+  label.option("--data", options.data_path, "PATH",
+               "Use this log file, folder or pattern, even without a configuration file");
+  label.exclude("--job", "--data");
+  label.option("--group", options.group, "VALUE",
+               "Limit the period to one machine of data.group; before the job's first model, write "
+               "COLUMN=VALUE");
+  label.version_flag();
+  return label;
+}
+
+AgentCommand label_command(LabelOptions options) {
+  const std::size_t count = options.period.size();
+  if (count == 3 || (count == 0 && !options.group)) return options;
+  return usage_error("signet-agent",
+                     "a period needs FROM, TO and CLASS; put each time in quotes, as in "
+                     "'2026-03-04 14:05' '2026-03-04 14:40' clog");
+}
+
 CommandOptions add_allow(CommandParser& parser, AllowOptions& options) {
   auto allow = parser.add(
       "allow", "Let this board's services read data in a private folder, such as a home folder.");
@@ -155,6 +185,8 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
   follow.once = !arguments.data.empty();
   if (options->last && !follow.once)
     return wrong("--last needs DATA, because a followed log has no last row");
+  if (options->alarms && !follow.once)
+    return wrong("--alarms needs DATA; without it, each new sample gets its own line");
   if (follow.once && (follow.path || follow.mqtt || follow.name))
     return wrong(follow.path
                      ? "a DATA argument cannot be combined with --follow; give only one path, "
@@ -222,6 +254,8 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   const auto serve = agent_options_detail::add_serve(parser, options);
   const auto join = agent_options_detail::add_join(parser, join_options, do_not_start);
   const auto doctor = agent_options_detail::add_doctor(parser, doctor_options);
+  LabelOptions label_options;
+  const auto label = agent_options_detail::add_label(parser, label_options);
   AllowOptions allow_options;
   const auto allow = agent_options_detail::add_allow(parser, allow_options);
   const auto bench = agent_options_detail::add_bench(parser, bench_options);
@@ -239,6 +273,7 @@ AgentCommand parse_agent_options(const std::vector<std::string>& arguments) {
   if (auto ended = parser.parse(arguments)) return std::move(*ended);
   if (sample.is_given()) return ExitNow{ExitCode::Done, sample_agent_config()};
   if (doctor.is_given()) return doctor_options;
+  if (label.is_given()) return agent_options_detail::label_command(std::move(label_options));
   if (allow.is_given()) return allow_options;
   if (bench.is_given()) return bench_options;
   if (predict.is_given())

@@ -13,6 +13,7 @@
 #include "agent/doctor/last_refusal.hpp"
 #include "agent/doctor/look_at_budget.hpp"
 #include "agent/doctor/look_at_intervals.hpp"
+#include "agent/doctor/look_at_periods.hpp"
 #include "agent/doctor/look_at_storage.hpp"
 #include "agent/finder/finder.hpp"
 #include "core/base/error.hpp"
@@ -225,6 +226,7 @@ Findings examine(const DoctorOptions& options, const std::string& state_folder, 
       findings.push_back(std::move(finding));
     look_at_all_data(context, findings);
     if (!limited) look_at_intervals(context.config, state_folder, findings);
+    if (!limited) look_at_periods(context.config, state_folder, findings);
     if (auto budget = look_at_budget(context.config.privacy, state_folder, limited))
       findings.push_back(*std::move(budget));
     if (keys.level != Level::Problem)

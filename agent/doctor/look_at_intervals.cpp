@@ -2,15 +2,13 @@
 
 #include <string>
 
-#include "agent/board/enrolled_name.hpp"
 #include "agent/data/data_file.hpp"
-#include "agent/model/board_models.hpp"
+#include "agent/label/board_logs.hpp"
 #include "core/base/text.hpp"
 #include "core/input/reading.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/model/file/model_card.hpp"
 #include "core/platform/files/data_files.hpp"
-#include "core/platform/files/files.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {
@@ -20,14 +18,6 @@ struct NoRows final : RowSink {
   Status begin(const RowLayout& /*layout*/) override { return {}; }
   Status add(InputRow& /*row*/) override { return {}; }
 };
-
-BoardModels models_of(const AgentConfig& config, const std::string& state_folder) {
-  ModelRules rules = config.model;
-  if (rules.file.empty() && !state_folder.empty()) rules.file = state_folder + "/model.safetensors";
-  if (rules.file.empty() && !config.key_file.empty())
-    rules.first_name = EnrolledName(config.key_file, "").first();
-  return {rules, config.name.empty() ? name_from_host(host_name()) : config.name};
-}
 
 void look_at_job(const ModelCard& card, const std::string& path, const DataFiles& files,
                  Findings& findings) {
@@ -54,7 +44,7 @@ void look_at_intervals(const AgentConfig& config, const std::string& state_folde
                        Findings& findings) {
   DataFiles files = plain_files();
   files.renamed = config.renamed;
-  for (const ModelLabels& model : models_of(config, state_folder).in_use()) {
+  for (const ModelLabels& model : models_in_use(config, state_folder)) {
     const auto card = card_from_metadata(model.metadata, nullptr);  // An external model has none.
     if (!card || (card->data.table.interval_ms == 0 && !card->data.table.resamples())) continue;
     const auto own = config.job_paths.find(card->job);

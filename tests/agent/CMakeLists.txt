@@ -31,6 +31,8 @@ signet_add_tests(agent_bench PROGRAM agent SOURCES bench/bench_test.cpp
   LINK signet::agent_bench signet::data signet::job)
 signet_add_tests(agent_finder PROGRAM agent SOURCES finder/announcements_test.cpp
   LINK signet::agent_finder)
+signet_add_tests(agent_periods SOURCES data/marked_data_test.cpp label/contrast_test.cpp
+  LINK signet::agent_label signet::board_data)
 signet_add_tests(board_data SOURCES data/growing_data_test.cpp data/board_data_test.cpp data/rotated_logs_test.cpp
   data/data_cache_test.cpp data/retention_test.cpp
   LINK signet::board_data signet::platform signet_made_pictures)

@@ -136,6 +136,7 @@ const std::set<std::string>& users_of_platform() {
                                              "agent/finder",
                                              "agent/follow",
                                              "agent/join",
+                                             "agent/label",
                                              "agent/model",
                                              "agent/offers",
                                              "agent/privacy",

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "agent/config/config.hpp"
+#include "agent/doctor/finding.hpp"
+
+namespace signet {
+
+/// Adds a finding for each log that has a table of periods, with the rows of each period.
+void look_at_periods(const AgentConfig& config, const std::string& state_folder,
+                     Findings& findings);
+
+}  // namespace signet
