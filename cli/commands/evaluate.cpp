@@ -5,8 +5,11 @@
 #include "cli/outcome.hpp"
 #include "cli/plot/plot.hpp"
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/input/description.hpp"
 #include "core/input/load.hpp"
+#include "core/input/periods/period_files.hpp"
+#include "core/input/periods/period_table.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
@@ -43,13 +46,16 @@ PredictOptions model_options(const EvaluateCommand& command) {
 /// None if the model has no threshold.
 Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predictor& predictor) {
   auto threshold = find_threshold(model_options(command), logging_io(), predictor);
-  if (!threshold || !command.labels || (*threshold && predictor.card().data.format == "csv"))
+  const DataSpec& spec = predictor.card().data;
+  if (!threshold || !command.labels || (*threshold && spec.format == "csv") ||
+      !spec.normal_class.empty())
     return threshold;
   return Error{ErrorKind::Mismatch, predictor.card().model.loss == LossKind::Reconstruction &&
                                             predictor.card().data.format == "csv"
                                         ? "--labels: the model has no anomaly threshold; give a "
                                           "file of normal data with --normal FILE"
-                                        : "--labels: needs a model that finds anomalies in tables"};
+                                        : "--labels: needs a model that finds anomalies in tables, "
+                                          "or one from `signet init --faults`"};
 }
 
 /// Keeps the contents of pipes in memory, so that they can be read again.
@@ -72,22 +78,38 @@ DataFiles with_kept_pipes(DataFiles files) {
   return files;
 }
 
-/// With the checks of `predict`.
-Result<Dataset> load_checked(const ModelCard& card, const Sources& sources,
+/// With the checks of `predict`. A model of faults takes its labels from --labels, if it is given.
+Result<Dataset> load_checked(const EvaluateCommand& command, const ModelCard& card, Sources sources,
                              const DataFiles& files) {
-  const DataSpec spec = input_settings(card);
+  DataSpec spec = input_settings(card);
+  if (command.labels && !spec.normal_class.empty()) {
+    if (!spec.label_column.empty()) spec.ignored_columns.push_back(spec.label_column);
+    spec.table.label_from = LabelSource::Column;
+    spec.label_column = names_period_table(*command.labels, spec, files) ? "" : *command.labels;
+    for (Source& file : sources.files) file.period_tables = {*command.labels};
+  }
+  const auto has_tables = [](const Source& file) { return !file.period_tables.empty(); };
+  if (takes_labels_from_periods(spec) && std::ranges::none_of(sources.files, has_tables))
+    log_warning(
+        "there is no {}, so all rows count as {}; give a table of periods with --labels",
+        command.data == "-" ? "table of periods" : period_table_of_path(command.data, files.list),
+        quoted_text(spec.normal_class));
   const auto trained = trained_inputs(card);
   Reading reading{spec, files, {.trained = trained ? &*trained : nullptr}};
-  return load_dataset(reading, sources, Part::Any, {});
+  return load_dataset(reading, std::move(sources), Part::Any, {});
 }
 
 /// Without `forecasts`, the result is that of the network.
-Result<Evaluation> evaluate_with_parts(const std::string& path, Predictor& predictor,
+Result<Evaluation> evaluate_with_parts(const EvaluateCommand& command, Predictor& predictor,
                                        const Dataset& data, std::span<const float> forecasts) {
   auto evaluation = evaluate(predictor, data, forecasts);
   if (!evaluation) return evaluation;
   add_trained_part(predictor, data, forecasts, *evaluation);
-  evaluation->worst = find_worst_part(predictor, path, machine_files(), !forecasts.empty());
+  // The parts would be read with their own labels.
+  const bool has_other_labels = command.labels && !predictor.card().data.normal_class.empty();
+  if (!has_other_labels)
+    evaluation->worst =
+        find_worst_part(predictor, command.data, machine_files(), !forecasts.empty());
   return evaluation;
 }
 
@@ -113,26 +135,26 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   const DataFiles files =
       model->card.forecasts_changes() ? with_kept_pipes(machine_files()) : machine_files();
   const auto sources = find_log(input_settings(model->card), command.data, Part::Any, files);
-  const auto data = sources ? load_checked(model->card, *sources, files) : sources.error();
+  const auto data = sources ? load_checked(command, model->card, *sources, files) : sources.error();
   if (!data) return failed_with(ExitCode::Data, data.error());
   for (const std::string& line : reservations(data->notes())) log_warning("{}", line);
   Predictor predictor(std::move(*model));
   const auto threshold = threshold_of(command, predictor);
   if (!threshold) return failed_with(ExitCode::Data, threshold.error());
   const ModelCard& card = predictor.card();
-  const auto network = evaluate_with_parts(command.data, predictor, *data, {});
+  const auto network = evaluate_with_parts(command, predictor, *data, {});
   const auto forecasts =
       network ? past_forecasts(predictor, *data, *sources, files) : network.error();
   if (!forecasts)
     return failed_with(ExitCode::Data, with_prefix(command.data + ": ", forecasts.error()));
-  auto evaluation = forecasts->empty()
-                        ? network
-                        : evaluate_with_parts(command.data, predictor, *data, *forecasts);
+  auto evaluation =
+      forecasts->empty() ? network : evaluate_with_parts(command, predictor, *data, *forecasts);
   // The standard input cannot be read again.
   if (*threshold && card.data.format == "csv" && command.data != "-") {
     const auto counts = count_alarms(predictor, {{}, *threshold, command.alarms.fixed_threshold},
                                      *sources, command.labels, files);
     if (!counts) return failed_with(ExitCode::Data, counts.error());
+    for (const std::string& line : counts->remarks) log_warning("{}", line);
     evaluation->alarms = *counts;
   }
   if (coverage) {
@@ -170,12 +192,13 @@ void add_evaluate_command(CommandLine& line) {
                  "intended coverage, such as 0.9");
   command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);
   command.heading("Anomalies");
-  command.option("--labels", options->labels, "COLUMN",
-                 "Column with 0 for a normal row and 1 for a fault; used to count detected faults");
+  command.option("--labels", options->labels, "LABELS",
+                 "The true faults: a table of periods, or a column with 0 for a normal row and 1 "
+                 "for a fault. For a model of faults, the column has their names");
   command.option("--false-alarms", threshold->false_alarms, "SHARE", kFalseAlarmsHelp);
   command.flag("--fixed-threshold", threshold->options.fixed_threshold, kFixedThresholdHelp);
   command.examples({"signet evaluate model.safetensors test.csv --plot result.svg",
-                    "signet evaluate anomalies.pump.safetensors june.csv --labels fault"});
+                    "signet evaluate anomalies.pump.safetensors june.csv --labels june.labels"});
   command.on_parsed([options, threshold](std::string& errors) {
     const auto alarms = checked(*threshold);
     if (alarms) options->alarms = *alarms;

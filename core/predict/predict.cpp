@@ -11,6 +11,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
+#include "core/predict/alarms/alarm_list.hpp"
 #include "core/predict/alarms/threshold.hpp"
 #include "core/predict/answer_stream.hpp"
 #include "core/predict/forecasts/forecast_doubts.hpp"
@@ -51,6 +52,9 @@ class Run final : public SampleSink {
   ExitCode go() {
     const auto threshold = find_threshold(options_, io_, predictor_);
     if (!threshold) return fail(ExitCode::Data, threshold.error());
+    if (options_.alarms && !*threshold)
+      return fail(ExitCode::Configuration,
+                  {ErrorKind::Missing, "--alarms: the model has no threshold; give --normal FILE"});
     format_.threshold = *threshold;
     stream_.use(predictor_, {options_.coverage, *threshold, options_.fixed_threshold});
     std::vector<std::string> named{options_.data};
@@ -71,7 +75,7 @@ class Run final : public SampleSink {
       format_.file = "";
     Status done = stream_samples(spec_, *sources, io_.files, *this);
     if (done && options_.last) done = answer_last();
-    if (done) done = write("");
+    if (done) done = write(alarm_lines(alarms_.finish()));
     if (!output_ended_) sum_up();  // otherwise the counts cover only a part of the data
     return done || output_ended_ ? code_ : fail(ExitCode::Data, done.error());
   }
@@ -94,33 +98,47 @@ class Run final : public SampleSink {
     if (unreadable_ < 16 || (unreadable_ & (unreadable_ - 1)) == 0) io_.warn(problem.message);
     code_ = ExitCode::Data;
     if (format_.file) format_.file = file;
-    // Rows of a window have no output lines of their own.
-    return spec_.series.windows() || options_.last
-               ? Status()
-               : write(unreadable_line(card(), format_, problem.message));
+    return has_line_for_each_row() ? write(unreadable_line(card(), format_, problem.message))
+                                   : Status();
   }
 
-  /// Without windows, each row has its line of output.
   Status add_unusable(const std::string& file, const std::string& why) override {
     unusable_ = why;
     if (format_.file) format_.file = file;
-    return spec_.series.windows() || options_.last ? Status()
-                                                   : write(unreadable_line(card(), format_, why));
+    return has_line_for_each_row() ? write(unreadable_line(card(), format_, why)) : Status();
   }
 
   void remark(const std::string& text) override { io_.warn(text); }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
   const KnownTable* known_table() override { return known_ ? &*known_ : nullptr; }
+  bool wants_times() const override { return options_.alarms; }
 
  private:
   const ModelCard& card() const { return predictor_.card(); }
+
+  /// Rows of a window have no output lines of their own.
+  bool has_line_for_each_row() const {
+    return !spec_.series.windows() && !options_.last && !options_.alarms;
+  }
+
+  std::string header() const {
+    return options_.alarms ? alarm_header(card(), format_) : prediction_header(card(), format_);
+  }
+
+  std::string alarm_lines(const std::vector<Alarm>& alarms) const {
+    std::string lines;
+    for (const Alarm& alarm : alarms) lines += alarm_line(card(), format_, alarm);
+    return lines;
+  }
 
   Status answer(const std::string& file, std::vector<float> features,
                 std::span<const SamplePlace> places) {
     const Predictions found = stream_.answer(std::move(features), places);
     count(found, places);
     if (format_.file) format_.file = file;
-    return write(prediction_lines(card(), format_, found, places));
+    if (!options_.alarms) return write(prediction_lines(card(), format_, found, places));
+    const auto ended = alarms_.add(found, places);
+    return ended ? write(alarm_lines(*ended)) : ended.error();
   }
 
   Status answer_last() {
@@ -141,8 +159,7 @@ class Run final : public SampleSink {
   /// Writes the header before the first line, when the data are known to suit the model. Fails if
   /// the output has ended.
   Status write(const std::string& lines) {
-    const std::string text =
-        std::exchange(begun_, true) ? lines : prediction_header(card(), format_) + lines;
+    const std::string text = std::exchange(begun_, true) ? lines : header() + lines;
     const auto written = text.empty() ? Result(true) : io_.write(text);
     if (written && *written) return {};
     if (!written) code_ = fail(ExitCode::Other, written.error());
@@ -211,6 +228,7 @@ class Run final : public SampleSink {
   std::optional<TrainedInputs> trained_ = trained_inputs(card());
   PredictionFormat format_;
   AnswerStream stream_;
+  AlarmList alarms_{spec_.table.interval_ms};
   std::optional<KnownTable> known_;
   SamplePlace last_lacking_;
   RecentSamples recent_{options_.last ? samples_for_last(spec_.series, format_.intervals) : 1};
@@ -266,6 +284,10 @@ Status check_options(const PredictOptions& options, const ModelCard& card) {
   if (options.known && card.data.series.known_columns.empty())
     return error_in({options.model}, ErrorKind::Mismatch, "has no inputs that are known in advance",
                     "leave out --known, or train a job made with `signet init --known COLUMN`");
+  if (options.alarms && (card.model.loss != LossKind::Reconstruction ||
+                         !format_named(card.data.format).has_columns()))
+    return error_in({options.model}, ErrorKind::Mismatch, "does not find anomalies in tables",
+                    "leave out --alarms, or train a job made with `signet init --anomalies`");
   return options.coverage ? check_coverage(card, *options.coverage, options.model) : Status();
 }
 

@@ -10,6 +10,7 @@
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/settings/media_words.hpp"
 #include "core/data/settings/steps.hpp"
+#include "core/predict/alarms/alarm_list.hpp"
 #include "core/predict/forecasts/forecast_steps.hpp"
 
 namespace signet {
@@ -296,6 +297,18 @@ std::vector<Field> curve_fields(const ModelCard& card, std::span<const Series> a
   return fields;
 }
 
+std::vector<Field> alarm_fields(const ModelCard& card, const PredictionFormat& format,
+                                const Alarm& alarm) {
+  std::vector<Field> fields{time_field("from", alarm.from), time_field("to", alarm.to),
+                            number_field("score", alarm.score),
+                            names_field("causes", alarm.causes, format.json)};
+  std::string group = card.data.series.group_column;
+  if (group.empty()) return fields;
+  while (std::ranges::count(fields, group, &Field::name) > 0) group += '_';
+  fields.push_back({std::move(group), alarm.group, true});
+  return fields;
+}
+
 }  // namespace prediction_text_detail
 
 std::string csv_field(std::string_view text) {
@@ -337,6 +350,19 @@ std::string prediction_lines(const ModelCard& card, const PredictionFormat& form
       text += format.json ? json_line(fields) : csv_line(fields, csv_value);
     }
   return text;
+}
+
+std::string alarm_header(const ModelCard& card, const PredictionFormat& format) {
+  using namespace prediction_text_detail;
+  if (format.json) return "";
+  return csv_line(alarm_fields(card, format, Alarm()),
+                  [](const Field& field) { return csv_field(field.name); });
+}
+
+std::string alarm_line(const ModelCard& card, const PredictionFormat& format, const Alarm& alarm) {
+  using namespace prediction_text_detail;
+  const std::vector<Field> fields = alarm_fields(card, format, alarm);
+  return format.json ? json_line(fields) : csv_line(fields, csv_value);
 }
 
 std::string prediction_message(const ModelCard& card, const PredictionFormat& format,

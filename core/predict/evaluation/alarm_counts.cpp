@@ -7,6 +7,8 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/data/names.hpp"
+#include "core/input/periods/log_periods.hpp"
 
 namespace signet {
 namespace alarm_counts_detail {
@@ -53,24 +55,68 @@ Result<Labels> read_labels_of(DataSpec spec, const std::string& column, const So
   return std::move(reader.labels);
 }
 
+enum class Truth { Unknown, Normal, Fault };
+using TruthOf = std::function<Truth(const std::string& file, const SamplePlace& place)>;
+
+TruthOf truth_of_column(Labels labels) {
+  return [labels = std::move(labels)](const std::string& file, const SamplePlace& place) {
+    const auto lines = labels.find(file);
+    if (lines == labels.end() || !lines->second.contains(place.line)) return Truth::Unknown;
+    return lines->second.at(place.line) ? Truth::Fault : Truth::Normal;
+  };
+}
+
+/// Rows outside all periods are normal, and so are those with the label "normal".
+class PeriodTruth {
+ public:
+  PeriodTruth(const DataSpec& spec, const std::string& table, const DataFiles& files)
+      : source_{.path = "", .period_tables = {table}},
+        periods_(spec, {&source_, 1}, files, LogPeriods::Use::Labels),
+        problem_(periods_.problem()) {}
+
+  Truth of(const SamplePlace& place) {
+    if (!place.time || !place.time->has_date) return Truth::Unknown;
+    const auto period = periods_.match(finder_, *place.time, place.group);
+    if (!period && problem_) problem_ = period.error();
+    if (!period || (*period != nullptr && (*period)->label.empty())) return Truth::Unknown;
+    const bool is_normal = *period == nullptr || lower_case((*period)->label) == "normal";
+    return is_normal ? Truth::Normal : Truth::Fault;
+  }
+
+  const Status& problem() const { return problem_; }
+
+  /// The remarks, after the last sample of `log`.
+  Result<std::vector<std::string>> finish(const std::string& log) const {
+    if (!problem_) return problem_.error();
+    if (!periods_.newest()) return log_without_times(log);
+    if (auto fits = periods_.check_clocks(); !fits) return fits.error();
+    return periods_.remarks();
+  }
+
+ private:
+  Source source_;
+  LogPeriods periods_;
+  PeriodFinder finder_ = periods_.finder_of(source_);
+  Status problem_;
+};
+
 class Counter {
  public:
-  Counter(Labels labels, const JudgedSampleVisitor& visit)
-      : labels_(std::move(labels)), visit_(visit) {}
+  /// Without `truth_of`, all samples count as normal.
+  Counter(TruthOf truth_of, const JudgedSampleVisitor& visit)
+      : truth_of_(std::move(truth_of)), visit_(visit) {}
 
   const AlarmCounts& counts() const { return counts_; }
 
   void add(const AnswerBatch& batch) {
     const auto& [file, places, inputs, found] = batch;
-    const std::map<std::uint64_t, bool>& labels = labels_[file];
     for (std::size_t i = 0; i < places.size(); ++i) {
       Group& group = groups_[places[i].group];
       if (places[i].begins_series) group = {};
       if (found.alarms[i].phase == AlarmPhase::Start) group.alarm = Alarm::Unlabelled;
-      const auto label = labels.find(places[i].line);
-      const bool is_fault = label != labels.end() && label->second;
-      if (label != labels.end() || !counts_.has_labels)
-        count(group, found.alarms[i].is_anomaly, is_fault);
+      const Truth truth = truth_of_ ? truth_of_(file, places[i]) : Truth::Normal;
+      const bool is_fault = truth == Truth::Fault;
+      if (truth != Truth::Unknown) count(group, found.alarms[i].is_anomaly, is_fault);
       if (visit_) visit_({file, places[i], found.errors[i], found.alarms[i], is_fault});
     }
   }
@@ -100,10 +146,10 @@ class Counter {
     counts_.events_found += std::exchange(group.is_found, true) ? 0 : 1;
   }
 
-  Labels labels_;
+  TruthOf truth_of_;
   const JudgedSampleVisitor& visit_;
   std::map<std::string, Group> groups_;
-  AlarmCounts counts_{.has_labels = !labels_.empty()};
+  AlarmCounts counts_{.has_labels = truth_of_ != nullptr};
 };
 
 }  // namespace alarm_counts_detail
@@ -113,12 +159,25 @@ Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& opti
                                  const DataFiles& files, const JudgedSampleVisitor& visit) {
   using namespace alarm_counts_detail;
   const DataSpec spec = input_settings(predictor.card());
-  auto truth = labels ? read_labels_of(spec, *labels, sources, files) : Result(Labels());
-  if (!truth) return truth.error();
-  Counter counter(*std::move(truth), visit);
-  AnswerReader reader(predictor, options, [&](const AnswerBatch& batch) { counter.add(batch); });
-  if (auto read = reader.read(sources, files); !read) return read.error();
-  return counter.counts();
+  const auto count_by = [&](TruthOf truth_of, bool needs_times) -> Result<AlarmCounts> {
+    Counter counter(std::move(truth_of), visit);
+    AnswerReader reader(predictor, options, [&](const AnswerBatch& batch) { counter.add(batch); });
+    if (auto read = reader.read(sources, files, needs_times); !read) return read.error();
+    return counter.counts();
+  };
+  if (!labels) return count_by({}, false);
+  if (!names_period_table(*labels, spec, files)) {
+    auto column = read_labels_of(spec, *labels, sources, files);
+    return column ? count_by(truth_of_column(*std::move(column)), false) : column.error();
+  }
+  PeriodTruth truth(spec, *labels, files);
+  if (!truth.problem()) return truth.problem().error();
+  auto counts = count_by(
+      [&](const std::string& /*file*/, const SamplePlace& place) { return truth.of(place); }, true);
+  auto remarks = counts ? truth.finish(sources.files.back().path) : counts.error();
+  if (!remarks) return remarks.error();
+  counts->remarks = *std::move(remarks);
+  return counts;
 }
 
 }  // namespace signet

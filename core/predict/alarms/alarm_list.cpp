@@ -1,0 +1,59 @@
+#include "core/predict/alarms/alarm_list.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/error.hpp"
+
+namespace signet {
+
+Result<std::vector<Alarm>> AlarmList::add(const Predictions& answers,
+                                          std::span<const SamplePlace> places) {
+  std::vector<Alarm> ended;
+  for (std::size_t i = 0; i < places.size(); ++i) {
+    const SamplePlace& place = places[i];
+    const AlarmState& state = answers.alarms[i];
+    const bool is_dated = place.time && place.time->has_date;
+    has_dates_ = has_dates_ || is_dated;
+    has_fractions_ = has_fractions_ || (is_dated && place.time->clock_ms % 1000 != 0);
+    if (place.begins_series || state.phase == AlarmPhase::End) close(place.group, ended);
+    if (!state.is_anomaly) continue;
+    if (!has_dates_)
+      return make_error(ErrorKind::Mismatch,
+                        "--alarms: no column has the date and time of the rows",
+                        "leave out --alarms to get a line for each row");
+    if (is_dated && place.time->is_ambiguous())
+      return make_error(ErrorKind::Mismatch,
+                        "--alarms: the dates of the rows may have the day or the month first",
+                        "set data.dates in the job, and train again");
+    if (is_dated) extend(place, answers.errors[i], state);
+  }
+  return ended;
+}
+
+std::vector<Alarm> AlarmList::finish() {
+  std::vector<Alarm> ended;
+  while (!open_.empty()) close(std::string(open_.begin()->first), ended);
+  return ended;
+}
+
+void AlarmList::extend(const SamplePlace& place, double score, const AlarmState& state) {
+  const WrittenTime& time = *place.time;
+  Alarm& alarm =
+      open_.try_emplace(place.group, Alarm{time, time, score, {}, place.group}).first->second;
+  // A clock may be set back.
+  if (time.latest_utc_ms(0) < alarm.from.latest_utc_ms(0)) alarm.from = time;
+  if (time.latest_utc_ms(0) > alarm.to.latest_utc_ms(0)) alarm.to = time;
+  alarm.score = std::max(alarm.score, score);
+  alarm.causes = state.causes;
+}
+
+void AlarmList::close(const std::string& group, std::vector<Alarm>& ended) {
+  auto open = open_.extract(group);
+  if (open.empty()) return;
+  Alarm& alarm = ended.emplace_back(std::move(open.mapped()));
+  const std::int64_t tick_ms = has_fractions_ ? 1 : 1000;
+  alarm.to = time_after(alarm.to, interval_ms_ > 0 ? interval_ms_ : tick_ms);
+}
+
+}  // namespace signet
