@@ -202,7 +202,7 @@ ExitCode code_of(const EndedRun& run) {
   if (!run.problem.empty()) return ExitCode::State;
   if (run.result.state == RunStatus::Failed) return ExitCode::TrainingFailed;
   if (run.result.state != RunStatus::Done) return ExitCode::RunStopped;
-  return run.result.good ? ExitCode::Done : ExitCode::RunUseless;
+  return run.result.good || run.result.awaits_faults ? ExitCode::Done : ExitCode::RunUseless;
 }
 
 std::string ending_text(const EndedRun& ended) {
@@ -233,15 +233,15 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const auto ended = await_end(briefly, id);
   if (!ended) return answer_failed(ended.error());
   const ExitCode code = code_of(*ended);
-  const std::string boards = code == ExitCode::Done
-                                 ? await_boards(briefly, id)
-                                 : "no earlier model on the boards is replaced\n";
-  const ExitCode shown = show_answer(
-      asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n", id,
-                               to_string(ended->result.state), code == ExitCode::Done)
-                 : fitted(fmt::format("run {} {}\n{}{}", id, ending_text(*ended), boards,
-                                      closing_lines(briefly, ended->result)),
-                          asked.layout()));
+  const bool is_good = code == ExitCode::Done && !ended->result.awaits_faults;
+  const std::string boards =
+      is_good ? await_boards(briefly, id) : "no earlier model on the boards is replaced\n";
+  const ExitCode shown =
+      show_answer(asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n",
+                                           id, to_string(ended->result.state), is_good)
+                             : fitted(fmt::format("run {} {}\n{}{}", id, ending_text(*ended),
+                                                  boards, closing_lines(briefly, ended->result)),
+                                      asked.layout()));
   return code == ExitCode::Done ? shown : code;
 }
 

@@ -151,7 +151,7 @@ std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout
                detail::rounds_text(run), std::to_string(run.agents),
                detail::result_text(run, layout), score_figure(run.trivial, run.targets),
                detail::worst_text(run), detail::or_dash(detail::model_of(run))});
-    if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed)
+    if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed || run.awaits_faults)
       errors += "run " + run.id + ": " + run.ended + "\n";
     errors += detail::verdict_line(run);
   }

@@ -50,6 +50,7 @@ class Server final : public RunSource {
                                     std::uint64_t& number);
   void opened(const OpenRun& action, std::uint64_t number);
   void not_opened(const OpenRun& action, std::uint64_t number, const Error& error);
+  void save_no_faults(const SaveFailure& end);
 
   void open(const OpenRun& action) override;
   void training_begins() override { runs_.list(entry_of(*run_)); }
@@ -189,6 +190,7 @@ std::optional<Failure> Server::open_files(const OpenRun& action, std::uint16_t p
   unfinished.insert(unfinished.begin(), number);
   Status saved = folders_.save_request(number, request_);
   if (saved) saved = folders_.save_failure(number, "");
+  if (saved) saved = folders_.save_no_faults(number, "");
   if (saved && is_new) saved = folders_.reserve_numbers();
   if (saved) saved = folders_.set_unfinished(unfinished);
   if (saved) return std::nullopt;
@@ -221,10 +223,18 @@ void Server::not_opened(const OpenRun& action, std::uint64_t number, const Error
 }
 
 void Server::save_failure(const SaveFailure& failure) {
+  if (failure.awaits_faults) return save_no_faults(failure);
   const std::string why = with_original_path(failure.error, *run_, request_).message;
   log_error_lines(run_name(failure.number) + " has failed: " + why);
   note_failure(folders_, failure, run_->job, service_.models());
   if (auto saved = folders_.save_failure(failure.number, why); !saved)
+    log_warning("{}", saved.error().message);
+}
+
+void Server::save_no_faults(const SaveFailure& end) {
+  log_info("{} is done without a model: {}", run_name(end.number), end.error.message);
+  note_failure(folders_, end, run_->job, service_.models());
+  if (auto saved = folders_.save_no_faults(end.number, end.error.message); !saved)
     log_warning("{}", saved.error().message);
 }
 

@@ -45,7 +45,7 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                                         const RunsOfJob& runs, const Rollback& rollback) {
   const JobRecord* job = facts.deployments.job(name);
   const RunResult* last = runs.last;
-  const bool is_bad = last != nullptr && !last->good &&
+  const bool is_bad = last != nullptr && !last->good && !last->awaits_faults &&
                       (job == nullptr ||
                        (last->id != std::to_string(job->good_run) && last->time >= job->good_time));
   const auto boards =
@@ -89,6 +89,7 @@ std::vector<std::string> first_boards(const JobHealth& health, Problem kind) {
 
 JobHealth health_of(const HealthFacts& facts, const std::string& name, const RunsOfJob& runs) {
   JobHealth health{name, true, "no good run yet"};
+  if (runs.last != nullptr && runs.last->awaits_faults) health.text = runs.last->ended;
   const Rollback rollback = find_rollback(facts.deployments, name);
   health.problems = problems_of_job(facts, name, runs, rollback);
   health.healthy = std::ranges::none_of(health.problems, &JobProblem::needs_action);

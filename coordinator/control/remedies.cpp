@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "coordinator/control/words.hpp"
+#include "coordinator/deployment/task_label.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "core/data/names.hpp"
 #include "core/wire/reasons.hpp"
@@ -251,6 +252,12 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobRecor
   for (const LostClass& one : why.lost) {
     if (may_return(one.earlier, job)) continue;
     const std::vector<std::string> boards = unmeasured_boards(one.earlier, job);
+    if (boards.empty() && job.classes.label == kLabelOfPeriods)
+      return {cause,
+              "A corrected label has this effect. If you have corrected none, check the periods "
+              "with `sudo signet-agent label` on the class's board. If you have, " +
+                  command,
+              accept};
     if (boards.empty())
       return {cause, "Put the rows of the class back on its board. Otherwise, " + command, accept};
     unmeasured.insert(boards.begin(), boards.end());

@@ -48,6 +48,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("continued", r.continued);
   visit.later("balanced_accuracy", r.score.balanced_accuracy);
   visit.later("trivial_balanced_accuracy", r.trivial.balanced_accuracy);
+  visit.later("awaits_faults", r.awaits_faults);
   each_finding_field(r, visit);
   each_adapted_field(r, visit);
   if (!details) return;

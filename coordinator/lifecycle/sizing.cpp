@@ -10,6 +10,7 @@
 #include "coordinator/round/admission/admission.hpp"
 #include "coordinator/round/admission/agents_job.hpp"
 #include "coordinator/round/file_server.hpp"
+#include "core/base/error.hpp"
 #include "core/base/name.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
@@ -188,6 +189,16 @@ void Sizing::complete_job() {
     if (sizes) all.push_back(*sizes);
   note_other_shapes(most_usual(all));
   result_ = with_sizes(job_, all, test_);
+  const std::set<std::string> gathered = classes();
+  // The board with the only fault may be one that could not read its periods.
+  if (!*result_ && !failures_.empty() &&
+      has_only_normal_class(job_, std::vector(gathered.begin(), gathered.end()))) {
+    std::vector<std::string> reasons;
+    reasons.reserve(failures_.size());
+    for (const auto& [name, why] : failures_)
+      reasons.push_back(quoted_text(name) + " (" + printable(why) + ")");
+    result_ = with_remedy(result_->error(), "these boards took no part: " + list_text(reasons, 3));
+  }
   if (*result_)
     out_.note(NoteLevel::Info, "model size inferred from the boards' data: input shape " +
                                    shape_text((*result_)->model.input) + ", with " +

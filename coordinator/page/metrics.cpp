@@ -212,7 +212,8 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
   out.begin("job_last_run_good", "gauge",
             "1 if the job's last run succeeded; 0 if it failed, was withheld, or its model did not "
             "clearly beat a trivial baseline.");
-  for (const auto& [job, run] : last) out.value(run->good ? 1.0 : 0.0, {{"training", job}});
+  for (const auto& [job, run] : last)
+    if (!run->awaits_faults) out.value(run->good ? 1.0 : 0.0, {{"training", job}});
   out.begin("job_last_good_run_timestamp_seconds", "gauge", "End of the job's last good run.");
   std::map<std::string_view, std::int64_t> times;
   for (const auto& [job, run] : last_good) times[job] = run->time;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "coordinator/control/words.hpp"
+#include "coordinator/deployment/task_label.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/data/training_draws.hpp"
@@ -89,7 +90,7 @@ FalseAlarms false_alarms_of(const Job& job, const Coverage& model) {
 void add_new_classes(const Job& job, const KnownClasses& earlier, const Coverage& model,
                      Quality& quality) {
   constexpr std::size_t kNamedMax = 10;
-  if (earlier.recalls.empty() || earlier.label != job.data.label_column) return;
+  if (earlier.recalls.empty() || earlier.label != task_label(job.data)) return;
   std::set<std::string_view> known;
   for (const ClassRecall& one : earlier.recalls) known.insert(one.name);
   std::vector<std::string> names;

@@ -19,6 +19,7 @@ namespace run_folders_detail {
 constexpr const char* kRequest = "/request.json";
 constexpr const char* kLast = "/last";
 constexpr const char* kFailure = "/failure.txt";
+constexpr const char* kNoFaults = "/no_faults.txt";
 constexpr const char* kWithheld = "/withheld.txt";
 
 /// 0 unless `text` is a number as std::to_string() writes it.
@@ -173,6 +174,11 @@ Status RunFolders::save_failure(std::uint64_t number, const std::string& why) co
   return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
 }
 
+Status RunFolders::save_no_faults(std::uint64_t number, const std::string& why) const {
+  const std::string path = folder(number) + run_folders_detail::kNoFaults;
+  return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
+}
+
 Status RunFolders::save_withheld(std::uint64_t number, const std::string& why) const {
   const std::string path = folder(number) + run_folders_detail::kWithheld;
   return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
@@ -216,7 +222,13 @@ Result<SavedRun> RunFolders::read(std::uint64_t number) const {
   run.status.agents_wanted = job->round.agents;
   run.status.state = failure ? RunStatus::Failed : RunStatus::Stopped;
   run.status.ended = failure ? to_text(*failure) : "stopped";
+  const auto no_faults = read_file(folder(number) + run_folders_detail::kNoFaults);
+  if (no_faults) {
+    run.status.state = RunStatus::Done;
+    run.status.ended = to_text(*no_faults);
+  }
   run.result = with_figures({run.status.id}, run.status, {});
+  run.result.awaits_faults = static_cast<bool>(no_faults);
   run.result.time = last_change(folder(number));
   run.result.settings = canonical_text(*job);
   return run;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "coordinator/control/saved_deployments.hpp"
+#include "coordinator/deployment/task_label.hpp"
 #include "coordinator/round/admission/agents_job.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
@@ -25,7 +26,7 @@ KnownClasses classes_of(const SavedRun& run) {
                           !run.best.classes.empty();
   const Coverage& model = is_earlier ? run.best : run.last;
   KnownClasses known{
-      .label = job->data.label_column, .recalls = model.classes, .unmeasured = model.unmeasured};
+      .label = task_label(job->data), .recalls = model.classes, .unmeasured = model.unmeasured};
   if (!known.recalls.empty()) return known;
   // Earlier releases saved only the results of the last evaluation.
   for (const ClassAnswer& one : run.result.classes)

@@ -99,6 +99,10 @@ Status set_classes(std::span<const DataSizes> boards, const DataSizes& test, Job
   }
   sort_classes(names);
   job.data.classes = job.data.gathers_classes ? names.size() : labels;
+  if (has_only_normal_class(job, names))
+    return misfit(
+        "no fault is marked, so there is nothing to learn; mark one on its board with `sudo "
+        "signet-agent label FROM TO CLASS`");
   if (job.data.classes < 2)
     return misfit(
         "data.classes: the boards have " +
@@ -113,6 +117,11 @@ Status set_classes(std::span<const DataSizes> boards, const DataSizes& test, Job
 }
 
 }  // namespace open_sizes_detail
+
+bool has_only_normal_class(const Job& job, std::span<const std::string> classes) {
+  return takes_labels_from_periods(job.data) && classes.size() == 1 &&
+         classes[0] == job.data.normal_class;
+}
 
 std::vector<std::size_t> input_for(std::vector<std::size_t> shape, const ModelSpec& model) {
   const auto first = std::ranges::find_if(model.layers, [](const LayerSpec& layer) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <span>
+#include <string>
 
 #include "core/base/result.hpp"
 #include "core/data/settings/sizes.hpp"
@@ -17,6 +18,10 @@ bool has_open_sizes(const Job& job);
 /// Fails with Mismatch if the result is no valid job or network, naming the key to set.
 Result<Job> with_sizes(const Job& job, std::span<const DataSizes> boards,
                        const DataSizes& test = {});
+
+/// True if these gathered classes show that no board has marked a period as a fault. with_sizes()
+/// then fails with a message that names the command for that.
+bool has_only_normal_class(const Job& job, std::span<const std::string> classes);
 
 /// The form of `shape` that the first layers need.
 std::vector<std::size_t> input_for(std::vector<std::size_t> shape, const ModelSpec& model);
