@@ -122,8 +122,9 @@ class Faults(Workbench):
         self.assertRegex(faults.stderr, r"1 reading of 'flow' \(65535\) .* clipped")
 
     def test_another_unit_and_test_data_get_warnings(self):
-        self.write_fleet({**PUMPS, "barn": ((30, 52, 4100), 1, "leak")})
+        self.write_fleet()
         self.init("--faults")
+        self.write_fleet({**PUMPS, "barn": ((30, 52, 4100), 1, "leak")})
         log = self.simulate("--boards", "boards", "--test", "well.csv", "--rounds", "5")["log"]
         self.assertRegex(log, r"agent barn: its column 'bar' is \d+ times as large")
         self.assertNotIn('"board"', log)
