@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "agent/session/session_outbox.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 
@@ -27,7 +28,8 @@ class DeclinedJob {
     const bool news = !same_run || why.text != why_->text;
     retry_wait_ = same_run ? std::min(2 * retry_wait_, kRetryLongest) : kRetryFirst;
     if (!same_run) hello_wait_ = kHelloFirst;
-    retry_at_ = now + retry_wait_;
+    // A run waits only minutes for a late disk, and looking for a file costs nothing.
+    retry_at_ = is_about_missing_file(public_reason) ? now : now + retry_wait_;
     run_ = run;
     why_ = std::move(why);
     public_reason_ = std::move(public_reason);

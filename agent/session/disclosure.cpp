@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
 #include "core/base/random.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 
@@ -118,7 +119,7 @@ std::string_view phrase_of(const Error& error) {
   switch (error.kind) {
     case ErrorKind::Malformed: return "a data file is malformed";
     case ErrorKind::Mismatch: return "the data do not fit the job";
-    case ErrorKind::Missing: return "a data file is missing";
+    case ErrorKind::Missing: return kMissingFile;
     case ErrorKind::Denied: return "the agent may not read its data";
     case ErrorKind::Full: return "there is no room for the data";
     case ErrorKind::Corrupt:

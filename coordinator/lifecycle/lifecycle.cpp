@@ -223,7 +223,9 @@ void Lifecycle::begin_training(bool reconnects) {
   phase_ = Phase::Training;
   if (reconnects) connections_.drop_all(now_);
   begin_wait();
-  add(BeginTraining{board_wait(), reconnects});
+  BoardWait wait = board_wait();
+  wait.awaits_files = task_->waited < job_->round.wait;
+  add(BeginTraining{std::move(wait), reconnects});
   if (is_interrupted()) add(TellRun{StopRequested{}});
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 
@@ -21,6 +22,7 @@ AwaitedBoards::AwaitedBoards(BoardWait wait, const RoundSpec& round, Instant now
       absent_until_(wait.serving ? kNever : now + round.silence),
       serving_(wait.serving),
       patient_(wait.serving),
+      awaits_files_(wait.awaits_files),
       // If no board was connected, as after a restart, others may be about to connect.
       failure_delay_(names_.empty() ? round.silence : Duration(std::chrono::seconds(1))) {}
 
@@ -64,9 +66,22 @@ void AwaitedBoards::remove(const std::string& name) {
   absent_.erase(name);
 }
 
+bool AwaitedBoards::lacks_file(const std::string& name) const {
+  const auto failure = failures_.find(name);
+  return failure != failures_.end() && is_about_missing_file(failure->second);
+}
+
+std::set<std::string> AwaitedBoards::without_file() const {
+  std::set<std::string> names;
+  for (const auto& [name, why] : failures_)
+    if (absent_.contains(name) && is_about_missing_file(why)) names.insert(name);
+  return names;
+}
+
 void AwaitedBoards::lose(const std::string& name) {
   blocked_.erase(name);
-  if (!patient_ || !own_.contains(name) || failures_.contains(name)) return remove(name);
+  const bool may_fit = !failures_.contains(name) || (awaits_files_ && lacks_file(name));
+  if (!patient_ || !own_.contains(name) || !may_fit) return remove(name);
   names_.insert(name);
   absent_.insert(name);
 }
@@ -87,10 +102,17 @@ bool AwaitedBoards::fail(Instant now, const std::string& name, const std::string
   remove(name);
   blocked_.erase(name);
   if (!serving_) return true;
+  const bool is_new = !failures_.contains(name);
   // Without keys, anybody can invent names.
-  if (failures_.size() >= kUnreadyMax || !failures_.try_emplace(name, why).second) return false;
-  fails_at_ = now + failure_delay_;
-  return true;
+  if (is_new && failures_.size() >= kUnreadyMax) return false;
+  // The disk may have come with data that do not fit.
+  const bool has_changed = lacks_file(name) && !why.empty() && !is_about_missing_file(why);
+  if (is_new || has_changed) {
+    failures_[name] = why;
+    fails_at_ = now + failure_delay_;
+  }
+  lose(name);
+  return is_new || has_changed;
 }
 
 void AwaitedBoards::rename(const std::string& from, const std::string& to) {
@@ -110,6 +132,7 @@ void AwaitedBoards::give_up(const std::set<std::string>& names, const char* why,
 
 void AwaitedBoards::end_wait(RunOutbox& out) {
   patient_ = false;
+  give_up(without_file(), "a data file is still missing after round.wait_s", out);
   give_up(absent_, "not connected within round.wait_s", out);
   late_ = blocked_;
   give_up(blocked_names(),
@@ -119,6 +142,12 @@ void AwaitedBoards::end_wait(RunOutbox& out) {
 
 void AwaitedBoards::update(Instant now, bool enough, RunOutbox& out) {
   if (now >= fails_at_) fails_at_ = kNever;
+  for (const std::string& name : without_file()) {
+    if (noted_without_file_.contains(name)) continue;
+    noted_without_file_.insert(name);
+    out.note(NoteLevel::Info, "waiting up to round.wait_s for the data file of " +
+                                  quoted_text(name) + ", because its disk may mount late");
+  }
   if (now >= absent_until_) give_up(absent_, "not connected again within round.silence_s", out);
   const bool waits_anyway =
       patient_ && !(own_.empty() && absent_.empty() && blocked_names().empty());

@@ -21,6 +21,7 @@ struct BoardWait {
   std::map<std::string, std::uint64_t> usual_samples = {};
   std::set<std::string> former = {};   ///< boards that the job has given up, and does not wait for
   std::set<std::string> revoked = {};  ///< members of a saved run that have lost their keys since
+  bool awaits_files = true;  ///< false if an earlier phase of the run has used up round.wait_s
 };
 
 /// Reasons for AwaitedBoards::block().
@@ -32,7 +33,8 @@ inline constexpr const char* kUnreadableHello = "its messages cannot be read";
 ///
 /// When serving, absent and blocked boards are awaited until end_wait(); otherwise absent ones for
 /// round.silence_s. Once enough other boards are ready, a board gets round.deadline_max_s to read
-/// its data.
+/// its data. One of the job's boards whose data file is missing counts as absent, because its disk
+/// may mount late.
 class AwaitedBoards {
  public:
   AwaitedBoards(BoardWait wait, const RoundSpec& round, Instant now);
@@ -49,7 +51,7 @@ class AwaitedBoards {
   /// The board does not belong to the job any more.
   void release(const std::string& name);
   void accept(const std::string& name);
-  /// The job does not fit the board. Returns false if that was known.
+  /// The job does not fit the board, or not yet. Returns false if that was known.
   bool fail(Instant now, const std::string& name, const std::string& why);
   void rename(const std::string& from, const std::string& to);
   /// Gives up the absent and the blocked boards.
@@ -60,8 +62,10 @@ class AwaitedBoards {
   Instant due() const;
 
   const std::set<std::string>& names() const { return names_; }
-  /// Those of names() that are not connected.
+  /// Those of names() that are not connected, or wait for their data file.
   const std::set<std::string>& absent() const { return absent_; }
+  /// Those of absent() whose data file is missing.
+  std::set<std::string> without_file() const;
   /// The reason of each blocked board, also if it is not awaited any more.
   const std::map<std::string, std::string>& blocked() const { return blocked_; }
   /// The connected boards that the run has stopped waiting for, with the reason of block(), or ""
@@ -89,6 +93,7 @@ class AwaitedBoards {
   std::optional<std::string> failure() const;
 
  private:
+  bool lacks_file(const std::string& name) const;
   std::set<std::string> blocked_names() const;
   void give_up(const std::set<std::string>& names, const char* why, RunOutbox& out);
 
@@ -98,7 +103,9 @@ class AwaitedBoards {
   Instant absent_until_, until_ = kNever;
   bool serving_;
   bool patient_;  // end_wait() is yet to come
+  bool awaits_files_;
   bool has_accepted_ = false;
+  std::set<std::string> noted_without_file_;
   std::map<std::string, std::string> failures_, blocked_, late_;
   Duration failure_delay_{};
   Instant fails_at_ = kNever;  // kNever after that time

@@ -71,6 +71,20 @@ TEST_CASE("a board with a budget declines a job without privacy before it reads 
   CHECK_FALSE(f.exit);
 }
 
+TEST_CASE("an agent looks for a missing file with each hello", "[agent][session]") {
+  Served f;
+  std::size_t hellos = 0;
+  for (int second = 0; second < 300; ++second) {
+    f.pass(std::chrono::seconds(1));
+    if (f.count_sent<Hello>() == 0) continue;
+    f.welcome(0);
+    REQUIRE(f.loads == ++hellos);
+    f.step(DataFailed{{ErrorKind::Missing, "/mnt/log.csv: no such file"}});
+  }
+  CHECK(hellos >= 10);
+  CHECK(f.warnings.size() == 1);
+}
+
 TEST_CASE("an agent tries a declined job again only after growing delays", "[agent][session]") {
   Served f;
   std::size_t hellos = 0, failed = 0;

@@ -87,6 +87,53 @@ TEST_CASE("no awaited board blocks a run", "[coordinator][round]") {
   CHECK(f.machine().begun());
 }
 
+const std::string kNoFile = "a data file is missing; see the board's log";
+
+TEST_CASE("a retraining waits for a board whose data file is missing", "[coordinator][round]") {
+  Started f;
+  f.machine().await_boards({{"ada", "cy"}, {"ada", "cy"}, {}, true}, f.now);
+  f.join("ada");
+  for (int tries = 0; tries < 3; ++tries) {
+    f.decline("cy", kNoFile);
+    f.keep({"ada"}, f.job().round.deadline_max);
+    REQUIRE_FALSE(f.machine().begun());
+    CHECK(f.machine().awaited_boards().without_file() == std::set<std::string>{"cy"});
+  }
+  std::size_t ready = 1;
+  SECTION("the disk is mounted") {
+    f.join("cy");
+    ready = 2;
+  }
+  SECTION("the disk has data that do not fit") {
+    f.decline("cy", "the header is missing");
+    CHECK(f.machine().awaited_boards().failures().at("cy") == "the header is missing");
+  }
+  SECTION("the wait ends") {
+    f.step(WaitOver{});
+    CHECK(f.warned("no longer waiting for 'cy': a data file is still missing"));
+  }
+  CHECK(f.machine().begun());
+  CHECK(f.machine().roster().ready_count() == ready);
+}
+
+TEST_CASE("a missing file is awaited only once, and only on the job's boards",
+          "[coordinator][round]") {
+  Started f;
+  BoardWait wait{{"ada", "cy"}, {}, {}, true};
+  SECTION("a first run") {}
+  SECTION("a board of another job") {
+    wait.own = {"ada"};
+  }
+  SECTION("the sizing has used up the time") {
+    wait.own = wait.names;
+    wait.awaits_files = false;
+  }
+  f.machine().await_boards(wait, f.now);
+  f.join("ada");
+  f.decline("cy", kNoFile);
+  CHECK(f.machine().begun());
+}
+
 TEST_CASE("a run has the columns of most boards, in each order of joining",
           "[coordinator][round]") {
   Names order{"ada", "bob", "cy"};
