@@ -121,9 +121,12 @@ void add_old_model(const ModelPair& pair, const StoredModel& old, Measurement& f
       old.labels.text(kOfferedKey).empty() && candidate.origin == Candidate::Origin::Offer;
   Evidence& evidence = found.evidence;
   evidence.old_samples = samples_of(old.labels);
-  // A disk that is not mounted yet looks like a board without data.
+  // A disk that is not mounted yet looks like a board without data. But if the board sees its log
+  // and cannot train on it, waiting would not help.
   const bool has_trained = is_own || evidence.old_samples > 0U;
-  evidence.needs_data = pair.own.data == nullptr && (has_trained || !can_predict);
+  const bool only_predicts =
+      pair.fit == InputFit::Fits && pair.own.data_error.kind != ErrorKind::Unavailable;
+  evidence.needs_data = pair.own.data == nullptr && !only_predicts && (has_trained || !can_predict);
   evidence.has_rival = same_task && !yields;
   found.why_not_compared =
       std::string("it was not compared with the old model, ") +
