@@ -44,16 +44,14 @@ std::vector<NewFile> NewFiles::scan(Instant now) {
   const auto sources =
       find_sources(followed_.spec, {followed_.path}, Part::Unlabelled, followed_.files.list);
   if (folder != nearest_folder(followed_.path)) return {};  // It was mounted during the listing.
-  const bool folder_has_arrived = std::exchange(folder_, folder) != folder && known_.empty();
   const std::set<std::uint64_t> earlier_disks = disks_;
-  disks_.insert(folder.device);
+  // A folder that cannot be read is not known to be empty.
+  if (sources || sources.error().kind == ErrorKind::Missing) disks_.insert(folder.device);
   if (!sources) {  // The files may come back, as on a network drive.
     const Error& error = sources.error();
     if (error.kind != ErrorKind::Missing && std::exchange(warned_, error.message) != error.message)
       followed_.warn(error.message);
     found_.clear();
-    // A folder that cannot be read is not known to be empty.
-    if (error.kind != ErrorKind::Missing) folder_.reset();
     return {};
   }
   std::vector<NewFile> files;
@@ -66,7 +64,7 @@ std::vector<NewFile> NewFiles::scan(Instant now) {
     bool is_new = !std::ranges::binary_search(known_, version);
     if (is_new) {
       const std::uint64_t disk = nearest_folder(source.path).device;
-      is_new = !folder_has_arrived && earlier_disks.contains(disk);
+      is_new = earlier_disks.contains(disk);
       disks_.insert(disk);
     }
     if (is_new) {

@@ -18,8 +18,7 @@ struct NewFile {
 };
 
 /// Finds the photos or recordings that are added or overwritten, when they are complete. A file
-/// that is moved within the folder is not new, and neither is one that arrives with its disk or
-/// with the followed folder.
+/// that is moved within the folder is not new, and neither is one that arrives with its disk.
 class NewFiles {
  public:
   /// The files that exist now are old. `watch` must outlive the object.
@@ -36,7 +35,6 @@ class NewFiles {
   const FolderWatch& watch_;
   std::vector<std::uint64_t> known_;        // sorted versions of files
   std::map<std::uint64_t, Instant> found_;  // versions that may be incomplete, and since when
-  std::optional<FileId> folder_;            // nearest_folder() at the last scan
   std::set<std::uint64_t> disks_;           // the devices that scans have seen
   std::uint64_t changes_ = 0;               // of the watch at the last scan
   Instant scanned_{}, due_{};

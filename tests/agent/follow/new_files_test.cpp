@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "agent/follow/file_state.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
@@ -37,18 +38,28 @@ struct Photos {
   Instant now{};
 };
 
-TEST_CASE("photos that arrive with their folder are history", "[agent][follow]") {
-  const test::TemporaryFolder folder;
+TEST_CASE("photos that arrive with their disk are history", "[agent][follow]") {
+  const test::TemporaryFolder folder, disk("/dev/shm");
+  REQUIRE(nearest_folder(folder.path()).device != nearest_folder(disk.path()).device);
   const bool has_mount_point = GENERATE(false, true);
   if (has_mount_point) std::filesystem::create_directory(folder / "photos");
   Photos found(folder / "photos");
   CHECK(found().empty());
-  std::filesystem::create_directory(folder / "disk");
-  std::ofstream(folder / "disk/old.png") << "old";
-  std::filesystem::rename(folder / "disk", folder / "photos");
+  std::ofstream(disk / "old.png") << "old";
+  std::filesystem::remove(folder / "photos");
+  std::filesystem::create_directory_symlink(disk.path(), folder / "photos");
   CHECK(found().empty());
   std::ofstream(folder / "photos/a.png") << "a";
   CHECK(found() == "/a.png");
+}
+
+TEST_CASE("the first photo of a newly made folder is new", "[agent][follow]") {
+  const test::TemporaryFolder folder;
+  Photos found(folder / "camera/photos");
+  CHECK(found().empty());
+  std::filesystem::create_directories(folder / "camera/photos");
+  std::ofstream(folder / "camera/photos/first.png") << "first";
+  CHECK(found() == "/first.png");
 }
 
 TEST_CASE("all photos that are written into an empty folder are new", "[agent][follow]") {
