@@ -3,7 +3,7 @@ add_library(signet_platform STATIC
   board.cpp log.cpp system_error.cpp terminal.cpp wall_clock.cpp
   ${signet_system}/guards.cpp ${signet_system}/system_calls.cpp ${signet_system}/system_manager.cpp
   files/access.cpp files/dated_name.cpp files/disk_use.cpp files/data_files.cpp files/feature_cache.cpp files/files.cpp
-  files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp
+  files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp files/process_lock.cpp
   net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/own_addresses.cpp
   net/reach.cpp
   process/control_group.cpp

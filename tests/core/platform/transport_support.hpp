@@ -42,7 +42,8 @@ inline Agent open_agent(const std::string& coordinator, std::size_t message_max 
   return *std::move(opened);
 }
 
-/// Waits a little and takes a message; false when none came.
+/// Waits a little and takes a message; false when none came. More may be on their way, so call it
+/// only within eventually().
 template <typename Transport>
 bool take_soon(Transport& transport, Received& into) {
   const Waker nobody;
@@ -75,11 +76,23 @@ inline Bytes noise(std::size_t size, std::uint64_t seed) {
   return bytes;
 }
 
-/// The frames as texts.
+/// The frames as texts; of a large one only its size, so that a failed check stays readable.
 inline std::vector<std::string> texts(const Received& received) {
+  constexpr std::size_t kTextMax = 200;
   std::vector<std::string> all;
-  for (const auto& frame : received.frames) all.push_back(to_text(frame->bytes()));
+  for (const auto& frame : received.frames) {
+    const ByteView bytes = frame->bytes();
+    all.push_back(bytes.size() <= kTextMax ? to_text(bytes)
+                                           : std::to_string(bytes.size()) + " bytes");
+  }
   return all;
+}
+
+/// Takes all messages up to the one with this text; false when patience ends.
+template <typename Transport>
+bool skip_to(Transport& transport, const std::string& marker) {
+  Received got;
+  return eventually([&] { return take_soon(transport, got) && texts(got).front() == marker; });
 }
 
 /// Sends a hello, waits until the coordinator has it, and gives the peer. A hello is lost if libzmq

@@ -199,7 +199,9 @@ TEST_CASE("a question without an answer fails with a hint to wait longer",
   const TemporaryFolder folder;
   auto coordinator = open_coordinator();
   REQUIRE(coordinator->open_control(folder / "c"));
-  const auto silence = ask_once(folder / "c", "q", kSoon);
+  auto client = ControlClient::open(folder / "c");
+  REQUIRE(client);
+  const auto silence = (*client)->ask(view_bytes("q"), kSoon);
   REQUIRE_FALSE(silence);
   CHECK(silence.error().kind == ErrorKind::Unavailable);
   CHECK(words_missing(silence.error().message,
@@ -211,6 +213,7 @@ TEST_CASE("a question without an answer fails with a hint to wait longer",
     coordinator->wait(nobody, std::chrono::milliseconds(20));
     return coordinator->receive_control(question);
   }));
+  client->reset();
   coordinator->answer_control(question, view_bytes("late"));
 }
 

@@ -101,13 +101,16 @@ TEST_CASE("a signal that ends a supervised program is named", "[core][platform]"
 TEST_CASE("a supervised program that had success is not given up", "[core][platform]") {
   TemporaryFolder folder;
   const std::string starts = folder.path() + "/starts";
+  const std::string may_end = folder / "may-end";
   SupervisedProgram program(
-      {.text = "echo >>\"$STARTS\"; sleep 0.05; exit 1", .variables = {"STARTS=" + starts}}, [] {},
-      kQuick);
-  REQUIRE(eventually([&] {
+      {.text = R"(echo >>"$STARTS"; until rm "$MAY_END" 2>/dev/null; do sleep 0.01; done; exit 1)",
+       .variables = {"STARTS=" + starts, "MAY_END=" + may_end}},
+      [] {}, kQuick);
+  for (std::size_t start = 1; start <= 7; ++start) {
+    REQUIRE(eventually([&] { return lines_of(starts) == start; }));
     program.note_success();
-    return lines_of(starts) > 6;
-  }));
+    std::ofstream(may_end).close();
+  }
   CHECK_FALSE(problem_of(program).gave_up);
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tests/support/catch.hpp"
+#include "tests/support/eventually.hpp"
 
 namespace signet {
 namespace team_test {
@@ -74,10 +75,12 @@ TEST_CASE("a Team executes very short tasks on one thread", "[core][platform]") 
   };
   const auto brief = [](std::size_t, std::size_t) {};
   threads_of(brief);
-  CHECK(threads_of(brief) == std::set{std::this_thread::get_id()});
+  // A task is not short if the system has interrupted it.
+  CHECK(
+      test::eventually([&] { return threads_of(brief) == std::set{std::this_thread::get_id()}; }));
   const auto longer = [](std::size_t, std::size_t) { take_a_moment(); };
   threads_of(longer);
-  CHECK(threads_of(longer).size() == 2);
+  CHECK(test::eventually([&] { return threads_of(longer).size() == 2; }));
 }
 
 }  // namespace team_test

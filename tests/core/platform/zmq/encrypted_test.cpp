@@ -55,11 +55,10 @@ struct Fleet {
   }
 };
 
-/// Whatever happens for a while, the agent's message does not come through.
+/// However often the agent tries, its message does not come through.
 void check_stays_out(const Fleet& fleet, AgentTransport& agent) {
   Received got;
-  const Instant end = steady_now() + std::chrono::milliseconds(500);
-  while (steady_now() < end) {
+  for (int tries = 0; tries < 100; ++tries) {
     agent.send({text_bytes("let me in")});
     fleet.turn(agent);
     REQUIRE_FALSE(fleet.coordinator->receive(got));
@@ -156,15 +155,12 @@ TEST_CASE("a key that is cut off loses both connections at once, and others keep
   }));
   CHECK(seconds(steady_now() - cut) < 5);
   check_stays_out(fleet, *out);
-  while (out->receive(got)) continue;
   REQUIRE(in->send({text_bytes("still here")}));
   REQUIRE(take(*fleet.coordinator, got));
   CHECK(texts(got) == Texts{"still here"});
-  while (in->receive(got)) continue;
   fleet.coordinator->publish({text_bytes("for members")});
-  REQUIRE(take(*in, got));
-  CHECK(texts(got) == Texts{"for members"});
-  CHECK_FALSE(out->receive(got));
+  REQUIRE(skip_to(*in, "for members"));
+  while (out->receive(got)) CHECK(texts(got) == Texts{"update"});
   CHECK(in->trouble() == Trouble::None);
 }
 
@@ -210,7 +206,13 @@ TEST_CASE("the largest frame passes encrypted, a larger one does not",
   REQUIRE(take(*fleet.coordinator, got));
   CHECK(to_bytes(got.frames.front()->bytes()) == largest);
   agent->send({noise(kMessageMax + 1, 4)});
-  CHECK_FALSE(take_soon(*fleet.coordinator, got));
+  // The connection is closed, and the agent comes back by itself.
+  REQUIRE(eventually([&] {
+    agent->send({text_bytes("again")});
+    fleet.turn(*agent);
+    return fleet.coordinator->receive(got);
+  }));
+  CHECK(texts(got) == Texts{"again"});
 }
 
 TEST_CASE("a board requests enrolment with its own key and gets an answer",

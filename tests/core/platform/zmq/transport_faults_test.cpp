@@ -17,8 +17,7 @@ void check_serves_newcomers(CoordinatorTransport& coordinator) {
   std::string peer;
   REQUIRE(eventually([&] {
     agent->send({text_bytes("newcomer")});
-    while (take_soon(coordinator, got))
-      if (texts(got).front() == "newcomer") peer = got.peer;
+    if (take_soon(coordinator, got) && texts(got).front() == "newcomer") peer = got.peer;
     return !peer.empty();
   }));
   REQUIRE(coordinator.send(peer, {text_bytes("welcome")}));
@@ -54,7 +53,6 @@ TEST_CASE("an agent that was sent too large a frame is well again after reconnec
   REQUIRE(coordinator->send(peer, {noise(1001, 1)}));
   Received got;
   REQUIRE(eventually([&] { return !agent->send({text_bytes("x")}); }));  // The connection is gone.
-  while (take_soon(*coordinator, got)) continue;
   CHECK_FALSE(agent->receive(got));
 
   REQUIRE(agent->reconnect());
@@ -284,7 +282,9 @@ TEST_CASE("a reopened coordinator drops an endless message, and agents reconnect
     return take_soon(*agent, got);
   }));
   CHECK(texts(got) == Texts{"update"});
-  CHECK_FALSE(take_soon(*coordinator, got));
+  REQUIRE(agent->send({text_bytes("the next one")}));
+  REQUIRE(take(*coordinator, got));
+  CHECK(texts(got) == Texts{"the next one"});
 }
 
 TEST_CASE("an agent that gives up connections while they break can still connect",

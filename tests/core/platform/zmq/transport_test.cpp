@@ -69,7 +69,8 @@ void await_subscription(CoordinatorTransport& coordinator, AgentTransport& agent
     coordinator.publish({text_bytes("first")});
     return take_soon(agent, got) && got.broadcast;
   }));
-  while (take_soon(agent, got)) continue;
+  coordinator.publish({text_bytes("last")});
+  REQUIRE(skip_to(agent, "last"));
 }
 
 TEST_CASE("an update reaches every subscriber, marked as a broadcast",
@@ -81,9 +82,9 @@ TEST_CASE("an update reaches every subscriber, marked as a broadcast",
     REQUIRE(agents.back()->subscribe(coordinator->update_port()));
     await_subscription(*coordinator, *agents.back());
   }
+  coordinator->publish({text_bytes("all are here")});
+  for (auto& agent : agents) REQUIRE(skip_to(*agent, "all are here"));
   Received got;
-  for (auto& agent : agents)
-    while (take_soon(*agent, got)) continue;
   const Bytes signs = noise(73'000, 1);
   coordinator->publish({text_bytes("update"), signs});
   for (auto& agent : agents) {
@@ -125,16 +126,19 @@ TEST_CASE("a peer with a full queue gets no updates until it sends a message",
   const auto agent = open_agent(coordinator->agent_endpoint());
   const std::string peer = introduce(*agent, *coordinator, "a");
   const Bytes large = noise(kMessageMax, 1);
+  std::uint64_t published = 0;
   REQUIRE(eventually([&] {
     coordinator->publish({large}, {peer});
+    ++published;
     return coordinator->traffic().lost > 0;
   }));
   Received got;
-  while (take_soon(*agent, got)) continue;
   const auto lost = coordinator->traffic().lost;
+  for (std::uint64_t taken = 0; taken < published - lost; ++taken) REQUIRE(take(*agent, got));
   coordinator->publish({text_bytes("missed")}, {peer});
   CHECK(coordinator->traffic().lost == lost + 1);
-  REQUIRE(coordinator->send(peer, {text_bytes("an answer")}));
+  // The socket may not have heard yet that its queue has room again.
+  REQUIRE(eventually([&] { return coordinator->send(peer, {text_bytes("an answer")}); }));
   REQUIRE(take(*agent, got));
   CHECK(texts(got) == Texts{"an answer"});
   REQUIRE(agent->send({text_bytes("here")}));
