@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "simulation/simulation_parts.hpp"
 
@@ -88,6 +89,10 @@ bool Simulation::strikes(FaultKind kind, std::uint32_t subject) {
   if (!faults_on() || !dice_.strikes(kind, subject, chance_of(faults_, kind))) return false;
   if (options_.trace) trace("*** " + to_text(dice_.struck().back()));
   return true;
+}
+
+void Simulation::trace(std::string_view what, ByteView contents) const {
+  if (options_.trace) trace(std::string(what) + " #" + to_hex(digest(contents)));
 }
 
 void Simulation::violation(std::string what) {

@@ -11,6 +11,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "agent/session/agent_session.hpp"
@@ -65,7 +66,8 @@ struct FleetOptions {
   std::shared_ptr<FleetDisk> disk;
   /// If set, only these faults may happen.
   std::optional<std::set<Fault>> only;
-  /// Gets a line for each event.
+  /// Gets a line for each event. A word that begins with # is the digest of what is sent, saved or
+  /// shown, so that the lines of two builds differ if those do.
   std::function<void(Instant, const std::string&)> trace;
   /// Limit of events in a run, beyond which it fails; 0: unlimited.
   std::uint64_t events_max = 0;
@@ -163,6 +165,7 @@ class Simulation {
   void trace(const std::string& what) const {
     if (options_.trace) options_.trace(now_, what);
   }
+  void trace(std::string_view what, ByteView contents) const;
 
   // Processes and their clocks (fleet_processes.cpp):
   void start_clock(Process& process, std::uint32_t subject);
@@ -195,6 +198,7 @@ class Simulation {
   bool perform_one(Publish& publish);
   bool perform_one(const SaveRound& round);
   bool save_by(const std::function<Status()>& call);
+  void trace_status() const;
 
   // Its results (simulation_results.cpp):
   Status recover_results_of_run();

@@ -99,6 +99,10 @@ void Simulation::step_agent(std::size_t index, const AgentEvent& event) {
   if (!node.session) return;
   check_agent(index);
   if (node.session->ended()) return;
+  if (options_.trace && node.status != node.session->status_line()) {
+    node.status = node.session->status_line();
+    trace(node.name + " shows: " + node.status);
+  }
   check_wait(node.name, node.process, node.session->deadline());
   schedule_agent_tick(index);
   if (!maybe_pause(index)) maybe_stand_still(node.process, subject);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/control/protocol.hpp"
 #include "coordinator/round/admission/agents_job.hpp"
 #include "coordinator/store/persistence.hpp"
 #include "core/wire/codec.hpp"
@@ -206,8 +207,10 @@ bool Simulation::perform_one(CoordinatorAction& action) {
   if (const auto* round = std::get_if<SaveRound>(&action)) return perform_one(*round);
   if (const auto* agent = std::get_if<SaveAgent>(&action))
     return save_by([&] { return save(*store_, *agent); });
-  if (const auto* counts = std::get_if<SaveVoteCounts>(&action))
+  if (const auto* counts = std::get_if<SaveVoteCounts>(&action)) {
+    trace("coordinator saves the counts of votes", counts->state);
     return save_by([&] { return save(*store_, *counts); });
+  }
   if (const auto* marks = std::get_if<SaveMarks>(&action))
     return save_by([&] { return save(*store_, *marks); });
   if (const auto* normalisation = std::get_if<SaveNormalisation>(&action))
@@ -221,6 +224,7 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     if (!save_by([&] { return save(*store_, *snapshot); })) return false;
     referee_->snapshot_saved(snapshot->next_round);
     trace("coordinator saved a snapshot");
+    trace_status();
   } else if (const auto* holdout = std::get_if<SaveHoldout>(&action)) {
     if (holdout->of_early_end) referee_->planned(holdout->state);
     return save_by([&] { return save(*store_, *holdout); });
@@ -239,6 +243,16 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     summary_ = over->summary;
   }
   return true;
+}
+
+/// What `signet status` and `signet agents` would show.
+void Simulation::trace_status() const {
+  if (!options_.trace) return;
+  const Instant now = local(*coordinator_);
+  const std::string status = status_json(answer_status(*machine_, {}, now));
+  const std::string agents = agents_json(answer_agents(*machine_, nullptr, "", now).agents);
+  trace("coordinator shows its status", view_bytes(status));
+  trace("coordinator shows its agents", view_bytes(agents));
 }
 
 bool Simulation::perform_one(SendTo& to) {

@@ -3,6 +3,8 @@
 #include <array>
 #include <utility>
 
+#include "core/base/digest.hpp"
+#include "core/base/random.hpp"
 #include "core/wire/codec.hpp"
 #include "simulation/simulation_parts.hpp"
 
@@ -170,7 +172,9 @@ std::string Simulation::described(const Delivery& d) const {
     add(" from round ", ask->next_round);
   if (const auto* refuse = std::get_if<Refuse>(&*message))
     text += std::string(" (") + to_string(refuse->reason) + ")";
-  return text;
+  std::uint64_t contents = 0;
+  for (const Bytes& frame : *d.frames) contents = mix(contents, digest(ByteView(frame)));
+  return text + " #" + to_hex(contents);
 }
 
 }  // namespace signet

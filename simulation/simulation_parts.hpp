@@ -72,6 +72,7 @@ struct Simulation::Node {
   std::uint64_t cut = 0;            // disconnected directions
   Instant cut_until{};
   Instant tick_at = kNever;
+  std::string status;              // the last status line that was traced
   std::unique_ptr<Wire> up, down;  // null if the bandwidth is unlimited
 };
 

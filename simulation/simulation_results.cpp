@@ -42,6 +42,8 @@ bool Simulation::perform_result(const ResultAction& action) {
     trace("coordinator: " + note->text);
   } else {
     check_saved(action);
+    if (const auto* quality = std::get_if<SavedQuality>(&action); quality && options_.trace)
+      trace("coordinator saves its results", pack_quality(*quality));
     if (!save_by([&] { return save_result(*store_, action); })) return false;
   }
   if (const auto* save = std::get_if<SaveEvaluation>(&action)) {
@@ -111,6 +113,11 @@ void Simulation::finish() {
   result_.outcome = results_->outcome();
   result_.adapted = machine_->adapted();
   if (results_->better_model()) result_.best = best_model_;
+  trace_status();
+  if (options_.trace)
+    trace("coordinator ends with the " + results_->offered_model() + " (" +
+              to_string(result_.outcome) + ")",
+          pack_quality({.quality = result_.quality}));
 }
 
 }  // namespace signet

@@ -258,6 +258,16 @@ FleetResult run_faulty_fleet(const FaultyFleet& drawn, const Trace& trace) {
   return (*fleet)->run(drawn.faults.faults_end + patience(drawn));
 }
 
+Fingerprint fingerprint_of(const FaultyFleet& drawn) {
+  std::uint64_t lines = 0;
+  const FleetResult result =
+      run_faulty_fleet(drawn, [&lines](Instant now, const std::string& what) {
+        const auto time = static_cast<std::uint64_t>(now.time_since_epoch().count());
+        lines = mix(mix(lines, time), hash_text(what));
+      });
+  return {.events = result.events, .trace = lines, .model = result.digest};
+}
+
 std::vector<std::string> broken_by(const FaultyFleet& drawn, const FleetResult& result) {
   std::vector<std::string> broken = result.violations;
   const auto demand = [&broken](bool holds, std::string what) {

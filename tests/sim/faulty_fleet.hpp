@@ -36,6 +36,16 @@ bool calm(FaultyFleet& drawn, const std::string& what);
 using Trace = std::function<void(Instant, const std::string&)>;
 FleetResult run_faulty_fleet(const FaultyFleet& drawn, const Trace& trace = {});
 
+/// A fleet's run in short. Two builds that behave alike give equal fingerprints.
+struct Fingerprint {
+  std::uint64_t events = 0;
+  std::uint64_t trace = 0;  ///< digest of all its lines and their times
+  std::uint64_t model = 0;  ///< digest of the final parameters
+
+  bool operator==(const Fingerprint&) const = default;
+};
+Fingerprint fingerprint_of(const FaultyFleet& drawn);
+
 /// What broke: the fleet's own violations, and what the end of a run must be. Empty: all is well.
 std::vector<std::string> broken_by(const FaultyFleet& drawn, const FleetResult& result);
 

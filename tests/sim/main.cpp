@@ -9,6 +9,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include "core/base/digest.hpp"
 #include "tests/sim/faulty_fleet.hpp"
 #include "tests/sim/minimise.hpp"
 
@@ -21,6 +22,7 @@ using Clock = std::chrono::steady_clock;
 struct SimOptions {
   std::uint64_t seeds = 2000, first = 1, minutes = 0, runs_max = 2000;
   std::optional<std::uint64_t> replay, minimise;
+  bool fingerprints = false;
   std::string only, json;
   std::vector<std::string> calm;
 };
@@ -80,8 +82,9 @@ int replay(const SimOptions& options) {
   });
   const auto broken = broken_by(drawn, result);
   print_broken(drawn, broken);
-  std::printf("%zu faults, %llu rounds; %s\n", result.faults.size(),
+  std::printf("%zu faults, %llu rounds, %llu events, model %s; %s\n", result.faults.size(),
               static_cast<unsigned long long>(result.rounds),
+              static_cast<unsigned long long>(result.events), to_hex(result.digest).c_str(),
               broken.empty() ? "nothing broke" : "BROKEN");
   return broken.empty() ? 0 : 1;
 }
@@ -156,6 +159,17 @@ int run_seeds(const SimOptions& options) {
   return failed.empty() ? 0 : 1;
 }
 
+int print_fingerprints(const SimOptions& options) {
+  for (std::uint64_t seed = options.first; seed < options.first + options.seeds; ++seed) {
+    const Fingerprint found = fingerprint_of(draw_faulty_fleet(seed));
+    std::printf("seed %llu: %llu events, trace %s, model %s\n",
+                static_cast<unsigned long long>(seed),
+                static_cast<unsigned long long>(found.events), to_hex(found.trace).c_str(),
+                to_hex(found.model).c_str());
+  }
+  return 0;
+}
+
 int run(int argc, char** argv) {
   SimOptions options;
   CLI::App app("Simulated fleets under faults; the invariants are checked after every event.",
@@ -171,7 +185,10 @@ int run(int argc, char** argv) {
       ->check(CLI::IsMember(calms()));
   app.add_option("--minimise", options.minimise, "take faults out of a fleet that fails");
   app.add_option("--runs", options.runs_max, "with --minimise: most runs")->capture_default_str();
+  app.add_flag("--fingerprints", options.fingerprints,
+               "print the digests of each fleet, to compare them with another build");
   CLI11_PARSE(app, argc, argv);
+  if (options.fingerprints) return print_fingerprints(options);
   if (options.replay) return replay(options);
   if (options.minimise) return show_minimised(options);
   return run_seeds(options);

@@ -3,6 +3,7 @@
 
 # signet_mutant(NAME "what it breaks" SOURCE OLD NEW [TAG]): OLD stands once in SOURCE. With a TAG, the tests of
 # tests/core/rules, tests/agent/session or weeks_test.cpp with this tag must find it, not the simulation of one run.
+# With the TAG "beside", it breaks no invariant, and the comparison with the sound build must find it.
 function(signet_mutant name what source old new)
   set(tag "${ARGN}")
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/mutants/${name})
@@ -23,7 +24,7 @@ function(signet_mutant name what source old new)
     target_link_libraries(sim_mutant_${name} PRIVATE
       $<TARGET_OBJECTS:test_agent_session> signet_test_main signet::agent_session)
     add_dependencies(sim_mutant_${name} test_agent_session)
-  elseif(tag)
+  elseif(tag AND NOT tag STREQUAL "beside")
     target_link_libraries(sim_mutant_${name} PRIVATE $<TARGET_OBJECTS:test_rules> signet_test_main signet::rule_check)
     add_dependencies(sim_mutant_${name} test_rules)
   else()
@@ -191,6 +192,10 @@ signet_mutant(leaves-at-old-snapshot "an agent leaves at a snapshot that comes a
   agent/session/agent_session.cpp
 [[end_.run_is_over() ? end_.final_round() : replica_->next_round()]] [[replica_->next_round()]]
   session)  # too few simulated fleets meet this order of events
+
+signet_mutant(catch-up-repeats-later "an agent waits a millisecond longer before it repeats a request"
+  agent/session/agent_session.cpp
+[[kAskFirst = std::chrono::milliseconds(500);]] [[kAskFirst = std::chrono::milliseconds(501);]] beside)
 
 # --- votes with a carry: counting and restarts -------------------------------------------------
 

@@ -57,6 +57,19 @@ TEST_CASE("a fleet is its seed: the same events, faults and lines, run after run
   }
 }
 
+TEST_CASE("a fleet's fingerprint shows a change that leaves its model as it is", "[sim]") {
+  FaultyFleet drawn = draw_faulty_fleet(1);
+  drawn.only.emplace();
+  drawn.faults.bandwidth = 0;
+  const test::Fingerprint first = test::fingerprint_of(drawn);
+  CHECK(test::fingerprint_of(drawn) == first);
+  drawn.job.name = "other";
+  const test::Fingerprint renamed = test::fingerprint_of(drawn);
+  CHECK(renamed.model == first.model);
+  CHECK(renamed.events == first.events);
+  CHECK(renamed.trace != first.trace);
+}
+
 TEST_CASE("only the faults that are allowed strike", "[sim][slow]") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     INFO("seed " << seed);

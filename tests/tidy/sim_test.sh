@@ -1,10 +1,14 @@
 #!/usr/bin/env bash
 # ./dev sim --mutants: a deliberate error is found when a simulation says where, or dies of it; not when it never ran.
+# ./dev sim --beside: two builds are alike only if both have simulated all fleets.
 set -euo pipefail
 
 source_folder=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
+caller_folder=$root
+# shellcheck source=tools/dev/common.sh
+source "$source_folder/tools/dev/common.sh"
 # shellcheck source=tools/dev/sim.sh
 source "$source_folder/tools/dev/sim.sh"
 
@@ -34,3 +38,29 @@ expect '[rules]' 'echo "a_test.cpp:9: FAILED:"; exit 1'
 expect 'not found' 'exit 0'
 expect 'not found' 'echo "No test cases matched"; exit 2'
 expect 'not found' 'exec /nonexistent'
+
+simulation() { # NAME DIGEST_OF_SEED_2 [EXIT_CODE]
+  cat >"$root/$1" <<PROGRAM
+#!/bin/sh
+[ "\$1" = --replay ] && echo "seed \$2 sends $2" && exit
+printf 'seed 1: 10 events, trace a\\nseed 2: 20 events, trace $2\\n'
+exit ${3:-0}
+PROGRAM
+  chmod u+x "$root/$1"
+}
+
+expect_comparison() { # CODE PATTERN OTHER [SEEDS]
+  local said code=0
+  said=$(compare_simulations "$root/sound" "$root/$3" 1 "${4:-2}" "$root/beside" 2>&1) || code=$?
+  [[ $code == "$1" && $said =~ $2 ]] || { printf "beside '%s': code %s, '%s'\n" "$3" "$code" "$said" && exit 1; }
+}
+
+simulation sound b
+simulation alike b
+simulation changed c
+simulation crashed b 134
+expect_comparison 0 '^2 fleets, 30 events: no difference$' alike
+expect_comparison 1 '^seed 2: .*-seed 2 sends c.[+]seed 2 sends b.1 of 2 fleets differ' changed
+expect_comparison 2 'crashed did not print' crashed
+expect_comparison 2 'did not print the fingerprints of 3 fleets' alike 3
+[[ $(compare_mutant "$root/changed" "$root/sound" "$root/log" || printf 'not found') == 'not found' ]] # 2 of 20 fleets

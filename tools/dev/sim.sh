@@ -9,9 +9,60 @@ run_simulation() {
     run_mutants "${@:2}"
     return
   fi
+  if [[ " $* " == *' --beside '* ]]; then
+    run_comparison "$@"
+    return
+  fi
   if (($# > 0)); then mapfile -t arguments < <(with_absolute_json "$@"); fi
   build_preset dev signet-sim
   "$root/build/dev/tests/sim/signet-sim" "${arguments[@]}"
+}
+
+# Fails unless this tree and another build simulate the same fleets alike.
+run_comparison() { # --beside BUILD [--seeds N] [--first S]
+  local seeds=300 first=1 other=''
+  while (($# > 0)); do
+    case $1 in
+      --beside) other=$(absolute_path "${2:?"--beside BUILD"}") ;;
+      --seeds) seeds=${2:?"--seeds N"} ;;
+      --first) first=${2:?"--first S"} ;;
+      *) fail_usage "./dev sim --beside BUILD takes --seeds N and --first S, or nothing" ;;
+    esac
+    shift 2
+  done
+  require_number --seeds "$seeds" 1 100000000
+  require_number --first "$first" 0 100000000000
+  [[ ! -d $other ]] || other=$other/tests/sim/signet-sim
+  [[ -x $other ]] || fail_usage "there is no program $other; build it with ./dev build dev signet-sim in its tree"
+  build_preset dev signet-sim
+  compare_simulations "$root/build/dev/tests/sim/signet-sim" "$other" "$((10#$first))" "$((10#$seeds))" \
+    "$root/build/dev/tests/sim/beside"
+}
+
+# Returns 0 if all fleets are alike, 1 if one differs, and 2 if a program did not simulate them all.
+compare_simulations() { # THIS OTHER FIRST SEEDS FOLDER
+  local -A programs=([this]=$1 [other]=$2)
+  local first=$3 seeds=$4 folder=$5 side different=()
+  mkdir -p "$folder"
+  for side in other this; do
+    if ! "${programs[$side]}" --fingerprints --first "$first" --seeds "$seeds" >"$folder/$side" ||
+      (($(grep -c '^seed ' "$folder/$side") != seeds)); then
+      warn "${programs[$side]} did not print the fingerprints of $seeds fleets; it has crashed, or is older than 0.9"
+      return 2
+    fi
+  done
+  mapfile -t different < <(diff "$folder/other" "$folder/this" | sed -n 's/^> seed \([0-9]*\):.*/\1/p')
+  if ((${#different[@]} == 0)); then
+    say "$seeds fleets, $(awk '{ sum += $3 } END { printf "%.0f", sum }' "$folder/this") events: no difference"
+    return 0
+  fi
+  say "seed ${different[0]}: the first difference (- the other build, + this one):"
+  for side in other this; do
+    "${programs[$side]}" --replay "${different[0]}" >"$folder/$side.replay" || true
+  done
+  { diff -U 3 "$folder/other.replay" "$folder/this.replay" || true; } | sed -n '4,15p'
+  say "${#different[@]} of $seeds fleets differ; all events of this seed are in ${folder#"$root"/}/*.replay"
+  return 1
 }
 
 run_remarks() {
@@ -47,7 +98,9 @@ run_mutants() { # [--seeds N] [--only PREFIX]
   for mutant in "${mutants[@]}"; do
     IFS=$'\t' read -r name what tag <<<"$mutant"
     log=$folder/mutants/$name/log
-    if [[ -n $tag ]]; then
+    if [[ $tag == beside ]]; then
+      found=$(compare_mutant "$folder/sim_mutant_$name" "$folder/signet-sim" "$log") || found=''
+    elif [[ -n $tag ]]; then
       found=$(test_mutant "$folder/sim_mutant_$name" "$tag" "$log") || found=''
     else
       found=$(find_mutant "$folder/sim_mutant_$name" "$seeds" "$log") || found=''
@@ -57,6 +110,13 @@ run_mutants() { # [--seeds N] [--only PREFIX]
   done
   say "$((${#mutants[@]} - missed)) of ${#mutants[@]} deliberate errors found, each by a test or within $seeds fleets"
   ((missed == 0))
+}
+
+# The first seed whose events differ from those of the sound program.
+compare_mutant() { # PROGRAM SOUND_PROGRAM LOG
+  local code=0
+  compare_simulations "$1" "$2" 1 20 "$3.beside" >"$3" 2>&1 || code=$?
+  ((code == 1)) && sed -n '1s/:.*//p' "$3"
 }
 
 # Prints the tag if an assertion of its tests fails.
