@@ -43,7 +43,9 @@ class QualityWatch {
   /// Any evaluation of the run with its warnings.
   Quality completed(const Quality& quality) const { return with_warnings(with_start(quality)); }
   /// True if boards may use a model with this result. A blend protects them from a poor forecast.
-  bool may_offer(const Quality& quality) const { return blends_ || is_useful(quality); }
+  bool may_offer(const Quality& quality, Margin margin) const {
+    return blends_ || is_useful(quality, margin);
+  }
 
  private:
   Quality with_start(Quality quality) const;

@@ -11,7 +11,9 @@ struct RoundEvidence {
   bool classifies = false;
   bool continues = false;  ///< it trains the job's last good model further
   /// It trains a new built-in classifier, regression or forecast, and only held-out samples judge
-  /// it. The rounds of other runs are told apart by a narrower margin.
+  /// it. Such a classifier prefers its last model unless that does harm, and such a regression or
+  /// forecast prefers its best model without any margin. Other runs prefer their best model unless
+  /// its lead may be chance.
   bool is_plain = false;
 
   // The boards:

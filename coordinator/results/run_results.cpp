@@ -33,21 +33,28 @@ RunResults::RunResults(const RoundMachine& machine, Setup setup, Saved saved, In
       watch_(machine.job(), machine.continues()),
       exports_(setup_.best ? setup_.best->score : ModelScore(),
                machine.job().rate.horizon == Horizon::Open, setup_.bytes_per_day, now),
+      done_before_(done_before(saved)),
+      last_{std::move(saved.quality.last)},
+      best_{std::move(saved.quality.best)},
+      best_quality_(std::move(saved.quality.best_quality)),
       comparable_(saved.quality.comparable),
       error_counts_(std::move(saved.quality.error_counts)),
-      last_(std::move(saved.quality.last)),
-      best_(std::move(saved.quality.best)),
-      best_quality_(std::move(saved.quality.best_quality)),
       complete_round_(saved.quality.complete_round),
       model_path_(saved.ending ? saved.ending->model : "") {
   watch_.restore(std::move(saved.quality.quality), saved.evaluations);
-  if (saved.ending && saved.ending->how == StoredEnding::How::Done)
-    done_before_ = saved.ending->next_round;
   ending_.model = model_path_;
   actions_.emplace_back(ending_);
-  if (best_quality_.round > 0) chose_earlier_ = best_quality_.is_earlier;
-  best_quality_.is_earlier = false;
-  if (best_.round > 0) actions_.emplace_back(KeepEvaluation{RoundId{best_.round}});
+  best_quality_.is_earlier = false;  // until this process has chosen
+  if (best_.coverage.round > 0)
+    actions_.emplace_back(KeepEvaluation{RoundId{best_.coverage.round}});
+}
+
+std::optional<RunResults::DoneBefore> RunResults::done_before(const Saved& saved) {
+  if (!saved.ending || saved.ending->how != StoredEnding::How::Done) return std::nullopt;
+  DoneBefore done{saved.ending->next_round, std::nullopt};
+  const Quality& best = saved.quality.best_quality;
+  if (best.round > 0) done.choice = best.is_earlier ? Choice::Best : Choice::Last;
+  return done;
 }
 
 // --- events ---------------------------------------------------------------------------------
@@ -91,10 +98,10 @@ void RunResults::on_judgement(const BoardsJudged& judged) {
   if (machine_.is_start(judged.next_round)) watch_.add_start(score());
   cover(judged.next_round, result->boards, machine_.recalls());
   for (const HoldoutResult::Class& one : result->classes)
-    last_.mistakes.push_back({.samples = one.samples, .wrong = one.samples - one.correct});
+    last_.coverage.mistakes.push_back({.samples = one.samples, .wrong = one.samples - one.correct});
   if (judged.absent.empty()) complete_round_ = judged.next_round.value;
-  last_.absent = judged.absent;
-  last_.absent.resize(std::min<std::size_t>(last_.absent.size(), 10));
+  last_.coverage.absent = judged.absent;
+  last_.coverage.absent.resize(std::min<std::size_t>(last_.coverage.absent.size(), 10));
   if (!judged.enough || judged.snapshot == nullptr) return;
   add_candidate({judged.snapshot, competes ? score() : ModelScore(), machine_.merger().tensors(),
                  error_counts_},
@@ -109,10 +116,10 @@ void RunResults::cover(RoundId round, std::uint64_t boards, std::vector<ClassRec
   classes.resize(!has_classes ? 0 : gathered > 0 ? gathered : model.outputs);
   for (std::size_t label = 0; label < classes.size(); ++label)
     classes[label].name = machine_.class_name(label);
-  last_ = {.round = round.value, .boards = boards, .classes = std::move(classes)};
-  const bool lacks_recall =
-      std::ranges::any_of(last_.classes, [](const ClassRecall& one) { return !one.recall; });
-  if (lacks_recall && !setup_.has_test_data) last_.unmeasured = machine_.unmeasured();
+  last_.coverage = {.round = round.value, .boards = boards, .classes = std::move(classes)};
+  const bool lacks_recall = std::ranges::any_of(last_.coverage.classes,
+                                                [](const ClassRecall& one) { return !one.recall; });
+  if (lacks_recall && !setup_.has_test_data) last_.coverage.unmeasured = machine_.unmeasured();
 }
 
 void RunResults::add_candidate(OfferedModel model, bool preferred) {
@@ -120,8 +127,7 @@ void RunResults::add_candidate(OfferedModel model, bool preferred) {
     best_ = last_;
     best_quality_ = watch_.quality();
     best_quality_.warnings.clear();
-    best_by_class_ = by_class_;
-    actions_.emplace_back(KeepEvaluation{RoundId{best_.round}});
+    actions_.emplace_back(KeepEvaluation{RoundId{best_.coverage.round}});
   }
   exports_.add_evaluated(std::move(model), preferred);
 }
@@ -150,7 +156,7 @@ void RunResults::on_finish(const RunSummary& summary) {
   stage_ = Stage::Finished;
   if (summary.next_round == RoundId{0}) return;
   // Without any held-out sample, the boards have still measured the recall.
-  if (last_.boards == 0 && (last_.classes.empty() || !setup_.has_test_data))
+  if (last_.coverage.boards == 0 && (last_.coverage.classes.empty() || !setup_.has_test_data))
     cover(summary.next_round, 0, machine_.recalls());
   test(TestModel::Reason::End, current_model());
 }
@@ -162,24 +168,24 @@ void RunResults::tested(const TestModel& request, TestResult result) {
     watch_.add_start(result.quality.score);
     return save_quality();
   }
-  by_class_ = std::move(result.by_class);
+  last_.by_class = std::move(result.by_class);
   add_evaluation(request.model.round, std::move(result.quality), true);
-  std::vector<ClassRecall> classes(by_class_.classes.size());
+  std::vector<ClassRecall> classes(last_.by_class.classes.size());
   for (std::size_t label = 0; label < classes.size(); ++label)
-    if (by_class_.classes[label].samples >= kGroupMin)
-      classes[label].recall = by_class_.classes[label].recall();
+    if (last_.by_class.classes[label].samples >= kGroupMin)
+      classes[label].recall = last_.by_class.classes[label].recall();
   cover(request.model.round, 0, std::move(classes));
-  if (!last_.classes.empty())
-    for (const ClassCounts& one : by_class_.classes)
-      last_.mistakes.push_back({.samples = static_cast<double>(one.samples),
-                                .wrong = static_cast<double>(one.samples - one.correct)});
+  if (!last_.coverage.classes.empty())
+    for (const ClassCounts& one : last_.by_class.classes)
+      last_.coverage.mistakes.push_back({.samples = static_cast<double>(one.samples),
+                                         .wrong = static_cast<double>(one.samples - one.correct)});
   if (request.reason == TestModel::Reason::Due)
     add_candidate({request.model.owner, score()}, false);
 }
 
 void RunResults::written(Instant now, const Status& status, std::optional<KeptModel> best) {
   SIGNET_CHECK(writing_, "a model was to be written");
-  const ExportedModel model = *std::exchange(writing_, std::nullopt);
+  const auto [model, evaluations] = *std::exchange(writing_, std::nullopt);
   setup_.best = std::move(best);
   write_error_ = status ? std::nullopt : std::optional(status.error());
   if (status) model_path_ = setup_.model_path;
@@ -190,8 +196,11 @@ void RunResults::written(Instant now, const Status& status, std::optional<KeptMo
       exports_.give_back({model.owner, model.score, model.tensors, model.error_counts}, now);
   }
   if (stage_ != Stage::Training) return;
-  if (std::exchange(ending_.model, model_path_) != model_path_) actions_.emplace_back(ending_);
-  save_evaluations(covered_);
+  if (ending_.model != model_path_) {
+    ending_.model = model_path_;
+    actions_.emplace_back(ending_);
+  }
+  save_evaluations(evaluations);
 }
 
 void RunResults::abandon() {
@@ -242,8 +251,9 @@ void RunResults::plan_end() {
 void RunResults::test_start() {
   const Replica& x = machine_.replica();
   if (machine_.job().start.empty() || !setup_.has_test_data || !machine_.begun() ||
-      x.next_round() != RoundId{0} || std::exchange(start_tested_, true))
+      x.next_round() != RoundId{0} || start_tested_)
     return;
+  start_tested_ = true;
   const SharedSnapshot start = run_results_detail::copy_of(RoundId{0}, x.digest(), x.parameters());
   test(TestModel::Reason::Start, run_results_detail::exported({start}));
 }
@@ -255,8 +265,7 @@ void RunResults::test(TestModel::Reason reason, ExportedModel model) {
 }
 
 void RunResults::write(ExportedModel model) {
-  covered_ = unsaved_.size();
-  writing_ = model;
+  writing_ = Writing{model, unsaved_.size()};
   actions_.emplace_back(WriteModel{std::move(model)});
 }
 
@@ -269,8 +278,8 @@ void RunResults::save_evaluations(std::size_t count) {
 
 void RunResults::save_quality() {
   if (stage_ != Stage::Abandoned)
-    actions_.emplace_back(SavedQuality{last_quality(), comparable_, error_counts_, last_, best_,
-                                       best_quality_, complete_round_});
+    actions_.emplace_back(SavedQuality{last_quality(), comparable_, error_counts_, last_.coverage,
+                                       best_.coverage, best_quality_, complete_round_});
 }
 
 // --- the end --------------------------------------------------------------------------------
@@ -364,9 +373,9 @@ ModelScore RunResults::current_score() const {
 }
 
 Quality RunResults::current_quality() const {
-  if (best_quality_.is_earlier) return best_quality_;
+  if (offers_best()) return best_quality_;
   const RoundId round = machine_.replica().next_round();
-  const Quality quality = with_findings(watch_.quality_after(round), last_);
+  const Quality quality = with_findings(watch_.quality_after(round), last_.coverage);
   return machine_.held_out_round() == round ? with_boards(quality) : quality;
 }
 
@@ -378,7 +387,7 @@ std::string RunResults::offered_model() const {
 ModelOutcome RunResults::outcome() const {
   if (stage_ != Stage::Over || ending_.how != StoredEnding::How::Done) return ModelOutcome::None;
   const Quality result = quality();
-  if (!watch_.may_offer(result)) return ModelOutcome::NotUseful;
+  if (!watch_.may_offer(result, margin_for(result))) return ModelOutcome::NotUseful;
   return result.loss_has_risen && !result.score.known() ? ModelOutcome::LossHasRisen
                                                         : ModelOutcome::Useful;
 }
@@ -386,7 +395,9 @@ ModelOutcome RunResults::outcome() const {
 std::optional<KeptModel> RunResults::better_model() const {
   const bool final_is_missing = summary_ && write_error_;
   if (!setup_.best || final_is_missing) return setup_.best;
-  if (setup_.best->path == setup_.model_path || boards_have_changed() || prefers_last_)
+  // A job that always offers its last model still names its best one.
+  const bool prefers_last = choice_ == Choice::Last && may_offer_earlier_model(machine_.job());
+  if (setup_.best->path == setup_.model_path || boards_have_changed() || prefers_last)
     return std::nullopt;
   return setup_.best;
 }

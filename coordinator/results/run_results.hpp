@@ -92,15 +92,13 @@ class RunResults {
   const ModelScore& score() const { return watch_.score(); }
   /// The evaluation of the model that a done run offers, or else the last one, with the worst
   /// board, the adapted models and all warnings.
-  Quality quality() const { return best_quality_.is_earlier ? best_quality_ : last_quality(); }
+  Quality quality() const { return offers_best() ? best_quality_ : last_quality(); }
   /// The same, but without an evaluation that is neither of the offered model nor of the current
   /// one.
   Quality current_quality() const;
   /// Empty unless the current model has been evaluated.
   ModelScore current_score() const;
-  const ClassResults& tested_classes() const {
-    return best_quality_.is_earlier ? best_by_class_ : by_class_;
-  }
+  const ClassResults& tested_classes() const { return chosen().by_class; }
   /// True if a model was evaluated since this process started.
   bool has_evaluated() const { return has_evaluated_; }
   /// "" until a model has been written.
@@ -117,10 +115,30 @@ class RunResults {
   /// Open until over().
   const StoredEnding& ending() const { return ending_; }
   /// True if the run had been done in the same round before this process started.
-  bool repeats_end() const { return summary_ && done_before_ == summary_->next_round; }
+  bool repeats_end() const {
+    return summary_ && done_before_ && done_before_->round == summary_->next_round;
+  }
 
  private:
   enum class Stage { Training, Abandoned, Finished, FinalModelOffered, Over };
+  /// One of the two models that a run can offer, as its evaluation has found it.
+  struct Candidate {
+    Coverage coverage;
+    ClassResults by_class = {};  ///< on test data
+  };
+  enum class Choice { Last, Best };
+  /// How an earlier process has ended the run.
+  struct DoneBefore {
+    RoundId round;
+    std::optional<Choice> choice;
+  };
+  /// A model that is being written.
+  struct Writing {
+    ExportedModel model;
+    std::size_t evaluations = 0;  ///< the entries of unsaved_ that wait only for it
+  };
+
+  static std::optional<DoneBefore> done_before(const Saved& saved);
 
   void on_judgement(const BoardsJudged& judged);
   void on_snapshot(Instant now, const SaveSnapshot& snapshot);
@@ -132,11 +150,16 @@ class RunResults {
   void plan(Instant now);
   void plan_end();
   bool boards_have_changed() const;
-  RoundEvidence evidence_against(const Quality& best) const;
+  RoundEvidence gather_evidence() const;
   void choose_offer();
-  RoundReason decide_round();
+  void complete_best(const KeptModel& kept);
+  Choice decide_round();
   void offer_best();
-  Quality last_quality() const { return with_boards(with_findings(watch_.quality(), last_)); }
+  bool offers_best() const { return choice_ == Choice::Best; }
+  const Candidate& chosen() const { return offers_best() ? best_ : last_; }
+  Quality last_quality() const {
+    return with_boards(with_findings(watch_.quality(), last_.coverage));
+  }
   void test_start();
   void test(TestModel::Reason reason, ExportedModel model);
   void write(ExportedModel model);
@@ -158,23 +181,21 @@ class RunResults {
   Stage stage_ = Stage::Training;
   std::optional<RunSummary> summary_;
   StoredEnding ending_;
-  std::optional<RoundId> done_before_;
-  std::optional<bool> chose_earlier_;  // at that end
+  std::optional<DoneBefore> done_before_;
+
+  Candidate last_, best_;
+  Quality best_quality_;  // watch_ has that of the last model, whose warnings follow the training
+  std::optional<Choice> choice_;  // none until the run is done, and if its last model is the best
 
   // The last evaluation:
   bool has_evaluated_ = false, comparable_;
   std::vector<double> error_counts_;
-  Coverage last_, best_;
-  ClassResults by_class_, best_by_class_;
-  Quality best_quality_;
   std::uint64_t complete_round_;  // see SavedQuality
-  bool prefers_last_ = false;     // although another model has a better score
   bool start_tested_ = false;
   std::size_t tests_open_ = 0;
   std::deque<Evaluated> unsaved_;  // evaluations that may have to wait for their model
 
-  std::optional<ExportedModel> writing_;
-  std::size_t covered_ = 0;  // entries of unsaved_ that only wait for writing_
+  std::optional<Writing> writing_;
   std::string model_path_;
   std::optional<Error> write_error_;
 };

@@ -49,35 +49,39 @@ void add_margins(const ModelScore& last, const ModelScore& best, RoundEvidence& 
 }  // namespace
 
 bool RunResults::boards_have_changed() const {
-  return best_.boards > 0 && best_.boards != last_.boards && last_.absent.empty();
+  const Coverage &last = last_.coverage, &best = best_.coverage;
+  return best.boards > 0 && best.boards != last.boards && last.absent.empty();
 }
 
-RoundEvidence RunResults::evidence_against(const Quality& best) const {
+RoundEvidence RunResults::gather_evidence() const {
   const Job& job = machine_.job();
   const Quality last = last_quality();
-  const bool knows_best = best_.round == best.round;
+  const Quality& best = best_quality_;
+  const Coverage &of_last = last_.coverage, &of_best = best_.coverage;
+  const bool knows_best = of_best.round == best.round;
   RoundEvidence evidence{
       .needs_last = !may_offer_earlier_model(job),
       .classifies = last.score.accuracy.has_value(),
       .continues = machine_.continues(),
       .is_plain = is_plain_job(job) && !machine_.continues() && !setup_.has_test_data,
       .boards_have_changed = boards_have_changed(),
-      .last_lacks_a_board = !last_.absent.empty(),
-      .last_is_useful = current_score().known() && watch_.may_offer(last),
-      .best_is_useful = watch_.may_offer(best),
-      .only_last_knows_a_class = knows_best && !lost_classes(last_.classes, best_.classes).empty(),
-      .only_best_knows_a_class = !lost_classes(best_.classes, last_.classes).empty(),
+      .last_lacks_a_board = !of_last.absent.empty(),
+      .last_is_useful = current_score().known() && watch_.may_offer(last, margin_for(last)),
+      .best_is_useful = watch_.may_offer(best, Margin::BestOfMany),
+      .only_last_knows_a_class =
+          knows_best && !lost_classes(of_last.classes, of_best.classes).empty(),
+      .only_best_knows_a_class = !lost_classes(of_best.classes, of_last.classes).empty(),
       .is_untested = last.is_untested(),
       .best_is_start = machine_.is_start(RoundId{best.round}),
       .last_beats_start = is_better(last.score, last.start),
       .has_learned = watch_.has_learned()};
   add_lost_boards(machine_, complete_round_, evidence);
-  const bool has_counts = knows_best && !best_.mistakes.empty() && !last_.mistakes.empty();
+  const bool has_counts = knows_best && !of_best.mistakes.empty() && !of_last.mistakes.empty();
   const bool is_balanced = job.training.balance_classes;
   if (!evidence.classifies)
     add_margins(last.score, best.score, evidence);
   else if (has_counts)
-    add_margins(Mistakes{last_.mistakes, is_balanced}, Mistakes{best_.mistakes, is_balanced},
+    add_margins(Mistakes{of_last.mistakes, is_balanced}, Mistakes{of_best.mistakes, is_balanced},
                 evidence);
   else
     add_margins(as_one_class(last.score, last.samples), as_one_class(best.score, last.samples),
@@ -89,39 +93,38 @@ RoundEvidence RunResults::evidence_against(const Quality& best) const {
 
 void RunResults::choose_offer() {
   if (!setup_.best || setup_.best->path == setup_.model_path) return;  // The last one is the best.
-  const KeptModel& best = *setup_.best;
-  // The coordinator may have been killed between the model's file and its evaluation.
-  if (best_quality_.round != best.round) {
-    best_quality_ = earlier_quality(last_quality(), best.round, best.score);
-    best_by_class_ = {};
-    actions_.emplace_back(KeepEvaluation{RoundId{best.round}});
-  } else {
-    add_adapted(machine_.kept_adapted(), best_quality_);
-  }
-  best_quality_.is_earlier = true;  // As the best of many, it needs a clearer lead to be useful.
-  const bool has_chosen = repeats_end() && chose_earlier_;
-  best_quality_.is_earlier = has_chosen ? *chose_earlier_ : !is_for_last_model(decide_round());
-  // A job that always offers its last model still names its best one.
-  prefers_last_ = !best_quality_.is_earlier && may_offer_earlier_model(machine_.job());
-  if (best_quality_.is_earlier) offer_best();
+  complete_best(*setup_.best);
+  const bool has_chosen = repeats_end() && done_before_->choice;
+  choice_ = has_chosen ? *done_before_->choice : decide_round();
+  best_quality_.is_earlier = offers_best();
+  if (offers_best()) offer_best();
 }
 
-RoundReason RunResults::decide_round() {
-  const RoundReason reason = choose_round(evidence_against(best_quality_));
-  const std::string model = is_for_last_model(reason)
+void RunResults::complete_best(const KeptModel& kept) {
+  if (best_quality_.round == kept.round) return add_adapted(machine_.kept_adapted(), best_quality_);
+  // The coordinator was killed between the model's file and its evaluation.
+  best_quality_ = earlier_quality(last_quality(), kept.round, kept.score);
+  best_.by_class = {};
+  actions_.emplace_back(KeepEvaluation{RoundId{kept.round}});
+}
+
+RunResults::Choice RunResults::decide_round() {
+  const RoundReason reason = choose_round(gather_evidence());
+  const Choice choice = is_for_last_model(reason) ? Choice::Last : Choice::Best;
+  const std::string model = choice == Choice::Last
                                 ? "its last model"
                                 : "the model of round " + std::to_string(best_quality_.round);
   actions_.emplace_back(
       Note{NoteLevel::Info, "the run chooses " + model + ", because " + reason_text(reason)});
-  return reason;
+  return choice;
 }
 
 void RunResults::offer_best() {
-  best_quality_ = with_findings(watch_.completed(best_quality_), best_);
+  best_quality_ = with_findings(watch_.completed(best_quality_), best_.coverage);
   const std::string partial = "The model is that of round " + std::to_string(best_quality_.round) +
                               ", and later ones may be better, but the last evaluation lacked " +
-                              names_text(last_.absent) + ". Train again with all boards.";
-  if (!last_.absent.empty()) add_warning_once(partial, best_quality_);
+                              names_text(last_.coverage.absent) + ". Train again with all boards.";
+  if (!last_.coverage.absent.empty()) add_warning_once(partial, best_quality_);
   actions_.emplace_back(KeepEvaluation{RoundId{best_quality_.round}, true});
 }
 

@@ -100,7 +100,6 @@ Quality quality_of_board(LossKind loss, const HoldoutSums& sums) {
   Quality own;
   own.score = score_of(loss, sums);
   own.samples = sums.samples;
-  own.is_earlier = true;  // One of several boards is as often lucky as one of several rounds.
   if (!has_accuracy(loss)) own.trivial = sums.trivial;
   std::vector<ClassCounts> classes(sums.class_samples.size());
   for (std::size_t i = 0; i < classes.size(); ++i)
@@ -110,7 +109,7 @@ Quality quality_of_board(LossKind loss, const HoldoutSums& sums) {
 }
 
 void add_verdict(LossKind loss, const HoldoutSums& sums, BoardVerdicts& verdicts) {
-  const Verdict verdict = verdict_of(quality_of_board(loss, sums));
+  const Verdict verdict = verdict_of(quality_of_board(loss, sums), Margin::BestOfMany);
   if (verdict == Verdict::Unknown) return;
   ++verdicts.judged;
   verdicts.better += verdict == Verdict::Better ? 1 : 0;
@@ -130,7 +129,7 @@ ModelScore score_of(LossKind loss, const HoldoutSums& sums) {
 bool loses_to_trivial(LossKind loss, const HoldoutSums& sums, bool balances_classes) {
   Quality own = quality_of_board(loss, sums);
   if (balances_classes) judge_balanced(own);
-  return verdict_of(own) == Verdict::NoBetter &&
+  return verdict_of(own, Margin::BestOfMany) == Verdict::NoBetter &&
          is_clearly_worse(own.score, own.trivial, judged_samples(own));
 }
 

@@ -15,14 +15,14 @@ namespace verdict_detail {
 constexpr double kRecallGain = 0.1;
 constexpr std::size_t kPointsMax = 256;
 
-Verdict of_classifier(const Quality& q, double accuracy, double trivial) {
+Verdict of_classifier(const Quality& q, double accuracy, double trivial, Margin margin) {
   if (q.classes < 2) return Verdict::Unknown;
   const bool finds_rare = (!q.rare_classes.empty() || q.score.balanced_accuracy) &&
                           q.mean_recall > 1 / static_cast<double>(q.classes) + kRecallGain;
   if (accuracy <= trivial) return finds_rare ? Verdict::FindsRareClasses : Verdict::NoBetter;
   // State files of earlier versions lack the number of samples.
   if (finds_rare || q.samples == 0) return Verdict::Better;
-  return is_clearly_more_accurate(accuracy, trivial, q.samples, q.is_earlier)
+  return is_clearly_more_accurate(accuracy, trivial, q.samples, margin == Margin::BestOfMany)
              ? Verdict::Better
              : Verdict::HardlyBetter;
 }
@@ -35,15 +35,15 @@ Verdict of_error(double error, double trivial) {
 }
 
 /// The trivial answer must be that of the same samples, and not of test data.
-bool adapted_are_better(Quality q) {
+bool adapted_are_better(Quality q, Margin margin) {
   q.score = q.adapted;
   q.by_board = q.adapted_by_board;
   q.rare_classes.clear();  // these are figures of the shared model
-  return q.boards > 0 && verdict_of(q) == Verdict::Better;
+  return q.boards > 0 && verdict_of(q, margin) == Verdict::Better;
 }
 
 std::string advice(const Quality& q, const LossCurve& curve) {
-  if (adapted_are_better(q))
+  if (adapted_are_better(q, margin_for(q)))
     return "The boards' adapted models are better: use those, and not the shared model.";
   const LossCurve::Trend trend = curve.trend();
   if (trend == LossCurve::Trend::Falling)
@@ -100,21 +100,21 @@ std::string doubt_of_boards(const Quality& q) {
 
 }  // namespace verdict_detail
 
-Verdict verdict_of(const Quality& quality) {
+Verdict verdict_of(const Quality& quality, Margin margin) {
   if (quality.by_board.half_are_better()) return Verdict::Better;
   const ModelScore &score = quality.score, &trivial = quality.trivial;
   if (score.accuracy && trivial.accuracy)
-    return verdict_detail::of_classifier(quality, *score.accuracy, *trivial.accuracy);
+    return verdict_detail::of_classifier(quality, *score.accuracy, *trivial.accuracy, margin);
   if (score.mean_error && trivial.mean_error)
     return verdict_detail::of_error(*score.mean_error, *trivial.mean_error);
   if (score.loss && trivial.loss) return verdict_detail::of_error(*score.loss, *trivial.loss);
   return Verdict::Unknown;
 }
 
-bool is_useful(const Quality& quality) {
-  const Verdict verdict = verdict_of(quality);
+bool is_useful(const Quality& quality, Margin margin) {
+  const Verdict verdict = verdict_of(quality, margin);
   return (verdict != Verdict::NoBetter && verdict != Verdict::HardlyBetter) ||
-         verdict_detail::adapted_are_better(quality);
+         verdict_detail::adapted_are_better(quality, margin);
 }
 
 const char* to_string(Verdict verdict) {

@@ -16,12 +16,29 @@ enum class Verdict {
   NoBetter,
 };
 
+/// The lead over the trivial accuracy that counts as clear.
+enum class Margin {
+  Usual,
+  BestOfMany,  ///< twice as much, because one of several rounds or boards is often lucky
+};
+
 /// Compares the accuracy, or else the mean error, or else the loss. A model is also better if it is
 /// so on half of the boards, so that one large or wrong board vetoes nothing.
-Verdict verdict_of(const Quality& quality);
+Verdict verdict_of(const Quality& quality, Margin margin);
 /// True unless a run's model is known to be no better, or hardly better, than the trivial answer.
 /// The boards' adapted models count as well.
-bool is_useful(const Quality& quality);
+bool is_useful(const Quality& quality, Margin margin);
+
+/// The margin for the result of a run. If that is of an earlier model, it was the best of many.
+inline Margin margin_for(const Quality& quality) {
+  return quality.is_earlier ? Margin::BestOfMany : Margin::Usual;
+}
+inline Verdict verdict_of(const Quality& quality) {
+  return verdict_of(quality, margin_for(quality));
+}
+inline bool is_useful(const Quality& quality) {
+  return is_useful(quality, margin_for(quality));
+}
 
 /// The word in JSON, such as "no_better"; "" for Unknown.
 const char* to_string(Verdict verdict);

@@ -85,6 +85,10 @@ TEST_CASE("a lead that may be chance is not called better", "[core][predict]") {
   CHECK(verdict_of(with_hits(262)) == Verdict::HardlyBetter);
   CHECK(warns(with_hits(262), "hardly better than the trivial answer (always 'ok')"));
   CHECK(verdict_of(with_hits(264)) == Verdict::Better);
+  CHECK(verdict_of(with_hits(276), Margin::BestOfMany) == Verdict::HardlyBetter);
+  CHECK(verdict_of(with_hits(277), Margin::BestOfMany) == Verdict::Better);
+  CHECK(is_useful(with_hits(264), Margin::Usual));
+  CHECK_FALSE(is_useful(with_hits(264), Margin::BestOfMany));
   CHECK(verdict_of(of_counts({{900, 760, 750}, {90, 200, 80}, {10, 40, 9}})) ==
         Verdict::FindsRareClasses);
   CHECK(verdict_of(Quality()) == Verdict::Unknown);
