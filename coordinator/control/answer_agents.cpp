@@ -13,25 +13,23 @@ namespace signet {
 namespace {
 
 AgentState state_of(const Member& m, const RoundStatus& status, Instant now) {
-  if (!m.live && m.declined && now - m.last_heard < Connection::kSilence)
+  if (!m.live() && m.declined && now - m.last_heard() < Connection::kSilence)
     return AgentState::Declined;
-  if (!m.live) return m.lost || m.peer.empty() ? AgentState::Lost : AgentState::Left;
-  if (!m.ready) return AgentState::Loading;
+  if (!m.live()) return m.lost() || m.peer().empty() ? AgentState::Lost : AgentState::Left;
+  if (!m.ready()) return AgentState::Loading;
   if (status.phase != RunPhase::Voting) return AgentState::Ready;
-  if (m.abstaining) return AgentState::Abstaining;
-  if (m.awaited || m.answered) return AgentState::Voting;
-  const bool new_here = m.votes + m.abstentions + m.late == 0;
+  if (m.statistics.is_abstaining()) return AgentState::Abstaining;
+  if (m.awaited() || m.answered()) return AgentState::Voting;
+  const bool new_here =
+      m.statistics.votes() + m.statistics.abstentions() + m.statistics.late() == 0;
   return new_here ? AgentState::Ready : AgentState::Late;
-}
-
-std::uint64_t refused(const Member& m, RefusalReason reason) {
-  return m.refusals[static_cast<std::size_t>(reason)];
 }
 
 std::map<std::string, std::uint64_t> refused_by_reason(const Member& m) {
   std::map<std::string, std::uint64_t> by_reason;
-  for (std::size_t i = 0; i < m.refusals.size(); ++i)
-    if (m.refusals[i] > 0) by_reason[to_string(static_cast<RefusalReason>(i))] = m.refusals[i];
+  const MemberStatistics::Refusals& refusals = m.statistics.refusals();
+  for (std::size_t i = 0; i < refusals.size(); ++i)
+    if (refusals[i] > 0) by_reason[to_string(static_cast<RefusalReason>(i))] = refusals[i];
   return by_reason;
 }
 
@@ -57,28 +55,29 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.declined = m.declined;
   conduct.heard_s = answer.heard_s;
   conduct.heartbeat_s = seconds(status.heartbeat);
-  if (m.votes + m.abstentions > 0) conduct.answered_s = seconds(now - m.last_answer);
+  if (m.statistics.votes() + m.statistics.abstentions() > 0)
+    conduct.answered_s = seconds(now - m.statistics.last_answer());
   conduct.deadline_s = seconds(status.deadline_length);
-  conduct.votes = m.votes;
-  conduct.lateness = m.lateness;
+  conduct.votes = m.statistics.votes();
+  conduct.lateness = m.statistics.lateness();
   conduct.opinion = machine.first_votes().of(m.name);
   if (conduct.opinion.standing <= kAgainstStanding)
     conduct.has_own_class = has_own_class(m, machine.roster().participants());
-  conduct.repeats = m.repeats;
+  conduct.repeats = m.statistics.repeats();
   conduct.dimension = machine.replica().signs_count();
-  conduct.dissent = m.dissent;
+  conduct.dissent = m.statistics.dissent();
   conduct.weight = m.weight;
-  conduct.resyncs = m.resyncs;
-  conduct.wrong_digests = refused(m, RefusalReason::WrongDigest);
-  conduct.malformed = refused(m, RefusalReason::Malformed);
+  conduct.resyncs = m.statistics.resyncs();
+  conduct.wrong_digests = m.statistics.refused(RefusalReason::WrongDigest);
+  conduct.malformed = m.statistics.refused(RefusalReason::Malformed);
   conduct.misfit = m.misfit;  // our own text, whose names are quoted and limited
-  if (m.abstaining) conduct.abstention = answer.last_abstention;
+  if (m.statistics.is_abstaining()) conduct.abstention = answer.last_abstention;
   conduct.failure = cleaned(m.last_failure);
   conduct.outlying = m.marks.outlying;
   conduct.is_far = is_far(m, machine);
   conduct.shares_key = m.returns.is_shared(now);
   conduct.shares_name = Admission::shares_name(m, now);
-  if (m.live) conduct.fetched = m.fetched;
+  if (m.live()) conduct.fetched = m.statistics.fetched();
   conduct.update_port = m.abilities.one_connection ? 0 : machine.update_port();
   return conduct;
 }
@@ -87,21 +86,22 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
                       Instant now, bool for_saving) {
   AgentAnswer answer;
   answer.name = m.name;
-  if (!m.peer.empty()) answer.heard_s = seconds(now - m.last_heard);
+  if (!m.peer().empty()) answer.heard_s = seconds(now - m.last_heard());
   answer.samples = m.data.samples;
   answer.slow_rows = m.data.slow_rows;
-  answer.votes = m.votes;
-  answer.abstentions = m.abstentions;
-  answer.last_abstention = cleaned(m.last_abstention);
-  answer.paused = m.live && m.abstaining && m.vote.abstention == Abstention::Paused;
+  answer.votes = m.statistics.votes();
+  answer.abstentions = m.statistics.abstentions();
+  answer.last_abstention = cleaned(m.statistics.last_abstention());
+  answer.paused =
+      m.live() && m.statistics.is_abstaining() && m.vote.abstention == Abstention::Paused;
   answer.failed = (!m.last_failure.empty() || !m.misfit.empty()) &&
                   (!m.declined || machine.awaited_boards().may_blame(m.name));
   if (m.vote.epsilon) answer.epsilon_spent = double{*m.vote.epsilon};
-  answer.late = m.late;
+  answer.late = m.statistics.late();
   answer.refused = refused_by_reason(m);
-  answer.resyncs = m.resyncs;
-  if (m.response_s > 0) answer.response_s = m.response_s;
-  if (m.votes > 0) answer.mismatch = m.mismatch;
+  answer.resyncs = m.statistics.resyncs();
+  if (m.statistics.response_s() > 0) answer.response_s = m.statistics.response_s();
+  if (m.statistics.votes() > 0) answer.mismatch = m.statistics.mismatch();
   answer.weight = m.weight;
   // The result of an earlier model would be taken for one of the model that the others evaluated.
   if (m.judged && m.judged->round >= machine.held_out_round()) {
@@ -110,17 +110,17 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
     answer.loses_to_trivial = m.judged->loses_to_trivial;
     answer.holdout_samples = m.judged->samples;
   }
-  if (m.heat_c) answer.heat_c = *m.heat_c;
-  if (m.load) answer.load = *m.load;
+  if (m.board.heat_c) answer.heat_c = *m.board.heat_c;
+  if (m.board.load) answer.load = *m.board.load;
   Conduct conduct = conduct_of(m, machine, status, answer, now);
-  if (for_saving) conduct.quiet_from = m.quiet_from.value;
+  if (for_saving) conduct.quiet_from = m.statistics.quiet_from().value;
   if (conduct.opinion.known) answer.wrong_signs = conduct.opinion.wrong_share;
   answer.state = conduct.state;
   answer.odd = !m.marks.outlying.empty() || conduct.is_far;
   answer.outvoted = m.marks.outvoted;
   if (machine.rounds_over()) answer.attendance = attendance_of(machine, m.name);
-  answer.dropped_out = m.known && !answer.attendance.took_part();
-  if (m.votes == 0 && machine.awaited_boards().is_foreign(m.name) &&
+  answer.dropped_out = m.known() && !answer.attendance.took_part();
+  if (m.statistics.votes() == 0 && machine.awaited_boards().is_foreign(m.name) &&
       (m.declined || m.data.samples == 0)) {
     answer.failed = false;
     answer.remark = for_saving ? "" : kOfAnotherJob;
@@ -129,7 +129,8 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
     return answer;
   }
   answer.remark = remark_on(conduct);
-  if (answer.remark.empty() && !m.last_rest.empty()) answer.remark = "was " + m.last_rest;
+  if (answer.remark.empty() && !m.statistics.last_rest().empty())
+    answer.remark = "was " + m.statistics.last_rest();
   if (const std::uint64_t lines = m.data.lines_left_out; lines > 0)
     answer.remark += (answer.remark.empty() ? "" : "; ") + counted(lines, "line") +
                      " of its data cannot be used: see its log";

@@ -31,7 +31,7 @@ void list_awaited(const RoundMachine& machine, StatusAnswer& answer) {
     return;
   }
   for (const auto& [name, member] : machine.roster().members())
-    if (member.live && member.awaited && !member.answered) add(member);
+    if (member.missing()) add(member);
 }
 
 std::string waiting_for_agents(const StatusAnswer& a, std::uint64_t blocked) {
@@ -58,7 +58,7 @@ std::string pauses_text(const Roster& roster) {
   const auto first = std::ranges::find(roster.participants(), true, &Member::paused);
   if (first == roster.participants().end()) return "";
   return "; paused: " + counted(roster.paused_count(), "agent") + " (" + (*first)->name + ": " +
-         printable((*first)->last_abstention) + ")";
+         printable((*first)->statistics.last_abstention()) + ")";
 }
 
 std::string waiting_of_open_round(const StatusAnswer& a, const Roster& roster,

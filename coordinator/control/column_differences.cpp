@@ -80,7 +80,7 @@ std::vector<ColumnDifference> find_differences(const Roster& roster,
   std::vector<const Member*> members;
   std::vector<std::string> columns;
   for (const Member* member : roster.participants()) {
-    if (!member->live || !member->ready) continue;
+    if (!member->live() || !member->ready()) continue;
     members.push_back(member);
     if (columns.empty()) columns = member->data.columns;
   }

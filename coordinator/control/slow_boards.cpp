@@ -33,16 +33,16 @@ std::vector<std::string> slow_boards(const RoundMachine& machine, const RoundSta
   const std::uint64_t rounds = machine.counted_rounds();
   std::vector<std::string> lines;
   for (const auto& [name, member] : machine.roster().members()) {
-    const std::uint64_t missed = rounds - std::min(rounds, member.voted_rounds);
-    if (member.delay >= std::max(kDelayMin, status.rounds_time / 2)) {
+    const std::uint64_t missed = rounds - std::min(rounds, member.statistics.voted_rounds());
+    if (member.statistics.delay() >= std::max(kDelayMin, status.rounds_time / 2)) {
       lines.insert(lines.begin(), quoted_text(name) + " set the pace: the others waited " +
-                                      time_text(seconds(member.delay)) + " of " +
+                                      time_text(seconds(member.statistics.delay())) + " of " +
                                       time_text(seconds(status.rounds_time)) + " for it");
     }
-    if (!member.last_rest.empty() && lines.size() < kNamedMax)
+    if (!member.statistics.last_rest().empty() && lines.size() < kNamedMax)
       lines.push_back("the rounds waited for " + quoted_text(name) + ", which was " +
-                      member.last_rest);
-    if (member.known && member.misfit.empty() && !machine.awaited_boards().is_foreign(name) &&
+                      member.statistics.last_rest());
+    if (member.known() && member.misfit.empty() && !machine.awaited_boards().is_foreign(name) &&
         !has_shrunken_log(member, machine.awaited_boards()) &&
         missed >= std::max(kMissedMin, rounds / kMissedOneIn) && lines.size() < kNamedMax)
       lines.push_back(quoted_text(name) + " missed " + std::to_string(missed) + " of " +

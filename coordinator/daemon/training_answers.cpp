@@ -60,7 +60,7 @@ Result<RoundRows> Training::rounds(RoundId first) {
 bool Training::has_taken_part(const std::string& name) const {
   const auto& members = parts_.machine.roster().members();
   const auto found = members.find(name);
-  return found != members.end() && !found->second.peer.empty();
+  return found != members.end() && !found->second.peer().empty();
 }
 
 /// Also publishes the final state, for browsers that ask later.

@@ -22,8 +22,8 @@ constexpr Duration kStalledAwake = std::chrono::minutes(1);
 
 /// True if the board cannot help to close the open round. Other pauses end by themselves.
 bool is_stuck(const Member& member) {
-  return member.live && member.answered && !member.voted &&
-         (!member.paused || is_about_trainer(member.last_abstention));
+  return member.live() && member.answered() && !member.voted() &&
+         (!member.paused() || is_about_trainer(member.statistics.last_abstention()));
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ bool Lifecycle::has_begun() const {
 bool Lifecycle::has_member(const std::string& board) const {
   if (!has_begun()) return false;
   const auto& members = machine_->roster().members();
-  return members.contains(board) && members.at(board).known;
+  return members.contains(board) && members.at(board).known();
 }
 
 /// True once a run of the job has finished. One without a planned end outlasts any absence once it
@@ -65,8 +65,8 @@ bool Lifecycle::is_present(const std::string& board) const {
   if (sizing_) return sizing_->boards().contains(board) && !awaited()->blocked().contains(board);
   const auto& members = machine_->roster().members();
   const auto member = members.find(board);
-  return member != members.end() && member->second.live && !awaited()->blocked().contains(board) &&
-         !is_stuck(member->second);
+  return member != members.end() && member->second.live() &&
+         !awaited()->blocked().contains(board) && !is_stuck(member->second);
 }
 
 std::size_t Lifecycle::present() const {

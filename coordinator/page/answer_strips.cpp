@@ -33,9 +33,9 @@ void StripSampler::sample(Instant now, const Roster& roster, std::uint64_t round
     }
     // Zeros for the time before the board joined.
     found->second.resize(samples - 1, AnswerCounts{});
-    found->second.push_back({static_cast<std::uint32_t>(member.votes),
-                             static_cast<std::uint32_t>(member.abstentions),
-                             static_cast<std::uint32_t>(member.late)});
+    found->second.push_back({static_cast<std::uint32_t>(member.statistics.votes()),
+                             static_cast<std::uint32_t>(member.statistics.abstentions()),
+                             static_cast<std::uint32_t>(member.statistics.late())});
   }
   // The board was renamed, or removed from the roster.
   std::erase_if(strips_.boards, [samples](const auto& one) { return one.second.size() < samples; });

@@ -20,10 +20,11 @@ void add_lost_boards(const RoundMachine& machine, std::uint64_t complete_round,
                      RoundEvidence& evidence) {
   evidence.all_kept_voting = true;
   for (const auto& [name, board] : machine.roster().members()) {
-    if (board.voted_rounds == 0 || attendance_of(machine, name).took_part()) continue;
+    if (board.statistics.voted_rounds() == 0 || attendance_of(machine, name).took_part()) continue;
     evidence.has_lost_a_board = true;
-    const std::uint64_t missed = machine.replica().next_round().value - board.voted_until.value;
-    if (complete_round == 0 || board.voted_rounds <= complete_round + missed)
+    const std::uint64_t missed =
+        machine.replica().next_round().value - board.statistics.voted_until().value;
+    if (complete_round == 0 || board.statistics.voted_rounds() <= complete_round + missed)
       evidence.all_kept_voting = false;
   }
 }

@@ -12,7 +12,7 @@ void Roster::remember(std::string name, AgentId id, std::uint64_t samples) {
   member.name = std::move(name);
   member.id = id;
   member.data.samples = samples;
-  member.known = true;
+  member.known_ = true;
   member.saved_samples = samples;
   next_id_ = std::max(next_id_, id.value + 1);
 }
@@ -23,8 +23,8 @@ Result<Member*> Roster::join(const PeerId& peer, const std::string& name, Instan
     return Error{ErrorKind::Malformed,
                  "an agent's name must have 1 to 64 characters from A-Z a-z 0-9 . _ -"};
   const auto known = members_.find(name);
-  if (known != members_.end() && known->second.live && known->second.peer != peer &&
-      !known->second.disconnected && now - known->second.last_heard < taken_for)
+  if (known != members_.end() && known->second.live_ && known->second.peer_ != peer &&
+      !known->second.disconnected_ && now - known->second.last_heard_ < taken_for)
     return Error{ErrorKind::Denied, "another agent named '" + name +
                                         "' is in this run; give each board a name of its own "
                                         "(with --name, or the key `name` in its configuration)"};
@@ -39,21 +39,21 @@ Result<Member*> Roster::join(const PeerId& peer, const std::string& name, Instan
     member.name = name;
     member.id = AgentId{next_id_++};
   }
-  if (member.peer != peer) {  // whoever asked for the name before has it now, or is gone
+  if (member.peer_ != peer) {  // whoever asked for the name before has it now, or is gone
     member.rival.claimed.reset();
     member.rival.contested = false;
   }
   forget_peer(member);
-  member.peer = peer;
-  member.disconnected = false;
+  member.peer_ = peer;
+  member.disconnected_ = false;
   peers_[peer] = &member;
-  if (member.live) {
+  if (member.live_) {
     message_received(member, now);
   } else {
-    unready_.erase({member.last_heard, &member});
-    member.last_heard = now;
-    update(member, [&] { member.live = true; });
-    member.lost = false;
+    unready_.erase({member.last_heard_, &member});
+    member.last_heard_ = now;
+    update(member, [&] { member.live_ = true; });
+    member.lost_ = false;
     by_silence_.emplace(now, &member);
   }
   return &member;
@@ -62,7 +62,7 @@ Result<Member*> Roster::join(const PeerId& peer, const std::string& name, Instan
 Member* Roster::rename(const std::string& from, const std::string& to) {
   if (members_.find(from) == members_.end()) return nullptr;
   if (const auto before = members_.find(to); before != members_.end()) {
-    SIGNET_CHECK(before->second.peer.empty(), "a name is one member's");
+    SIGNET_CHECK(before->second.peer_.empty(), "a name is one member's");
     members_.erase(before);
   }
   auto node = members_.extract(from);
@@ -89,16 +89,16 @@ void Roster::update(Member& member, Change change) {
   const auto count = [&](std::size_t& counter, bool before, bool after) {
     counter = counter + (after ? 1U : 0U) - (before ? 1U : 0U);
   };
-  const bool ready = member.live && member.ready, answered = member.answered;
-  const bool voted = member.voted, paused = member.paused, pausing = member.live && paused;
-  const bool was_missing = missing(member), took_part = takes_part(member);
+  const bool ready = member.live_ && member.ready_, answered = member.answered();
+  const bool voted = member.voted(), paused = member.paused(), pausing = member.live_ && paused;
+  const bool was_missing = member.missing(), took_part = takes_part(member);
   change();
-  count(ready_, ready, member.live && member.ready);
-  count(answered_, answered, member.answered);
-  count(voted_, voted, member.voted);
-  count(paused_, paused, member.paused);
-  count(pausing_, pausing, member.live && member.paused);
-  count(missing_, was_missing, missing(member));
+  count(ready_, ready, member.live_ && member.ready_);
+  count(answered_, answered, member.answered());
+  count(voted_, voted, member.voted());
+  count(paused_, paused, member.paused());
+  count(pausing_, pausing, member.live_ && member.paused());
+  count(missing_, was_missing, member.missing());
   if (took_part == takes_part(member)) return;
   if (took_part) {
     participants_.erase(&member);
@@ -109,15 +109,15 @@ void Roster::update(Member& member, Change change) {
 
 void Roster::message_received(Member& member, Instant now) {
   // Reuses the node, without an allocation.
-  auto node = by_silence_.extract({member.last_heard, &member});
+  auto node = by_silence_.extract({member.last_heard_, &member});
   SIGNET_CHECK(!node.empty(), "only live members are heard");
-  member.last_heard = node.value().first = now;
+  member.last_heard_ = node.value().first = now;
   by_silence_.insert(std::move(node));
 }
 
 void Roster::forget_peer(const Member& member) {
   // The peer may belong to another member now.
-  const auto peer = peers_.find(member.peer);
+  const auto peer = peers_.find(member.peer_);
   if (peer != peers_.end() && peer->second == &member) peers_.erase(peer);
 }
 
@@ -131,40 +131,39 @@ void Roster::forget_unready() {
 
 void Roster::leave(Member& member) {
   forget_peer(member);
-  by_silence_.erase({member.last_heard, &member});
-  if (!member.known) unready_.emplace(member.last_heard, &member);
-  update(member, [&] { member.live = member.ready = member.awaited = false; });
+  by_silence_.erase({member.last_heard_, &member});
+  if (!member.known_) unready_.emplace(member.last_heard_, &member);
+  update(member, [&] { member.live_ = member.ready_ = member.awaited_ = false; });
 }
 
 void Roster::disconnect(const PeerId& peer) {
-  if (Member* member = find(peer)) member->disconnected = true;
+  if (Member* member = find(peer)) member->disconnected_ = true;
 }
 
 void Roster::mark_ready(Member& member) {
-  member.known = true;
-  update(member, [&] { member.ready = true; });
+  member.known_ = true;
+  update(member, [&] { member.ready_ = true; });
 }
 
 void Roster::await(Member& member) {
-  update(member, [&] { member.awaited = true; });
+  update(member, [&] { member.awaited_ = true; });
 }
 
 void Roster::give_up(Member& member) {
-  update(member, [&] { member.awaited = false; });
+  update(member, [&] { member.awaited_ = false; });
 }
 
 void Roster::answer(Member& member, Answer answer) {
   update(member, [&] {
-    member.answered = member.awaited = true;
-    member.voted = answer == Answer::Vote;
-    member.paused = answer == Answer::Pause;
+    member.answer_ = answer;
+    member.awaited_ = true;
   });
 }
 
 void Roster::open_round() {
   for (auto next = participants_.begin(); next != participants_.end();) {
     Member& member = **next++;  // no longer live
-    update(member, [&member] { member.answered = member.voted = member.paused = false; });
+    update(member, [&member] { member.answer_.reset(); });
   }
 }
 
@@ -173,17 +172,17 @@ std::vector<Member*> Roster::lose_silent(Instant now) {
   while (!by_silence_.empty() && now - by_silence_.begin()->first >= silence_) {
     lost.push_back(by_silence_.begin()->second);
     leave(*lost.back());
-    lost.back()->lost = true;
+    lost.back()->lost_ = true;
   }
   std::ranges::sort(lost, {}, [](const Member* member) { return std::string_view(member->name); });
   return lost;
 }
 
-std::vector<Voter*> Roster::participants_with(bool Member::*flag) const {
+std::vector<Voter*> Roster::participants_with(bool (Member::*holds)() const) const {
   std::vector<Voter*> found;
   found.reserve(participants_.size());
   for (Member* member : participants_)
-    if (member->*flag) found.push_back(member);
+    if ((member->*holds)()) found.push_back(member);
   return found;
 }
 

@@ -3,29 +3,20 @@
 // leave.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "coordinator/roster/key_returns.hpp"
+#include "coordinator/roster/member.hpp"
 #include "core/base/ids.hpp"
-#include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/rules/voter.hpp"
-#include "core/vote/dissent.hpp"
-#include "core/wire/messages.hpp"
 
 namespace signet {
-
-/// The sender of a message as identified by the transport: a routing id, unique per connection.
-using PeerId = std::string;
 
 /// Limit of the agents in a run: a tally counts up to 65,535 voters, and names are kept for the
 /// whole run.
@@ -33,101 +24,6 @@ inline constexpr std::size_t kMembersMax = 65'535;
 /// Limit of stored names of agents that have left and were never ready. Without keys, anybody who
 /// reaches the port can create such names.
 inline constexpr std::size_t kUnreadyMax = 1024;
-
-/// The kinds of answers in a round.
-enum class Answer {
-  Vote,
-  Abstention,
-  Pause,  ///< no vote now, because the board does other work; a vote may follow in this round
-};
-
-/// An agent that has joined this run at least once.
-struct Member : Voter {
-  PeerId peer;  ///< empty if it was not connected since the coordinator started
-  Instant last_heard{};
-  std::optional<Instant> last_check;  ///< time of the last check whether it is still connected
-
-  // Its presence. Only Roster changes these flags, because it counts them.
-  bool live = false;          ///< a message has come within the silence limit
-  bool ready = false;         ///< its data are loaded and suit the run
-  bool known = false;         ///< it has been ready, possibly before a restart
-  bool lost = false;          ///< not live because it fell silent, not because it left
-  bool disconnected = false;  ///< the connection of `peer` is closed; it may reconnect
-
-  // The open round. The same holds for these.
-  bool awaited = false;   ///< the round waits for it until the deadline
-  bool answered = false;  ///< has voted or abstained
-  bool voted = false;
-  bool paused = false;  ///< has answered with a pause, and may still vote
-
-  /// What its agent has said in its hello.
-  struct Abilities {
-    bool one_connection = false;  ///< wants updates over the connection of `peer`
-    bool sends_tensors = false;   ///< knows the message Tensors
-    bool carries = false;         ///< knows votes with a carry
-  };
-  Abilities abilities;
-
-  // Its identity:
-  bool proven = false;  ///< by its key
-  KeyReturns returns = {};
-  /// Another agent that wants to join under this name, while it is taken.
-  struct Rival {
-    std::optional<Instant> claimed;  ///< time of the first request
-    Instant last_claim{};            ///< time of the last request
-    bool contested = false;          ///< this agent has shown itself long after the first request
-  };
-  Rival rival;
-
-  /// What the run could not find out again after a restart; see member_marks.hpp.
-  struct Marks {
-    std::string outlying = {};  ///< how its data differed from the others' when the run began
-    bool outvoted = false;      ///< those others were a majority
-    bool of_job = false;        ///< it was one of the job's boards when it became ready
-    bool released = false;      ///< it was revoked or forgotten, so no round is held for it
-
-    bool operator==(const Marks&) const = default;
-  };
-  Marks marks;
-
-  // Whole run:
-  double response_s = 0;      ///< smoothed time from the opening of a round to the answer
-  Duration delay{};           ///< the time for which rounds have waited only for this agent
-  double mismatch = 0;        ///< smoothed share of signs that differ from the majority
-  Dissent dissent;            ///< detects a share of clearly more than half
-  std::uint64_t repeats = 0;  ///< successive votes with the same signs, early in the run
-  std::uint64_t votes = 0, abstentions = 0, late = 0, resyncs = 0;
-  std::uint64_t joins = 0, goodbyes = 0;       ///< since the coordinator started
-  bool differs = false;                        ///< has requested a snapshot and not voted since
-  std::optional<std::uint64_t> saved_samples;  ///< number in the state file; none if not saved
-  std::array<std::uint64_t, 13> refusals{};    ///< number of refused messages by RefusalReason
-  std::string last_abstention;
-  std::string last_rest;  ///< why a round last waited through its rest: "slowed: ..."
-  Abstention last_abstention_kind = Abstention::None;
-  bool abstaining = false;            ///< its last answer was an abstention
-  std::optional<float> heat_c, load;  ///< from its last heartbeat
-  bool busy = false;                  ///< its last heartbeat reported a gradient or catching up
-  bool asked_since_vote = false;      ///< has requested the update of the round in which it voted
-  std::uint64_t fetched = 0;          ///< successive updates that were not broadcast to it
-  Instant last_answer{};              ///< time of its last vote or abstention
-  RoundId quiet_from;                 ///< the round after it; 0 if there was none
-  std::uint64_t voted_rounds = 0;     ///< over all restarts; not those with a shrunken log
-  RoundId voted_until;                ///< the round after the last of them
-  std::uint64_t overtaken = 0;  ///< rounds that closed before it answered, though it was connected
-  double lateness = 0;          ///< smoothed share of its votes that came too late
-  std::string last_failure;     ///< error with which it left, if it could not continue
-  bool declined = false;        ///< the job does not fit it, and it waits for another
-  std::string misfit;           ///< why its data were last refused: "has other columns: ..."
-  /// Its last evaluation of a model, on its held-out samples.
-  struct Judged {
-    RoundId round;
-    std::uint64_t samples = 0;
-    ModelScore score;
-    ModelScore adapted = {};        ///< of its own copy of the final model
-    bool loses_to_trivial = false;  ///< with that copy, if there is one
-  };
-  std::optional<Judged> judged;
-};
 
 /// The agents of a run: who is connected, who takes part in the open round, and who has answered.
 /// Sorted by name, so that no result depends on the order in which agents joined.
@@ -205,13 +101,10 @@ class Roster {
   /// Sorted by the time of the last message.
   using BySilence = std::set<std::pair<Instant, Member*>>;
 
-  static bool missing(const Member& member) {
-    return member.live && member.awaited && !member.answered;
-  }
   static bool takes_part(const Member& member) {
-    return (member.live && member.ready) || member.answered;
+    return (member.live() && member.ready()) || member.answered();
   }
-  std::vector<Voter*> participants_with(bool Member::*flag) const;
+  std::vector<Voter*> participants_with(bool (Member::*holds)() const) const;
   void forget_peer(const Member& member);
   void forget_unready();
   /// Calls `change`, which may set flags of the member, and updates all counts.

@@ -39,28 +39,32 @@ std::string longer_deadline(const RoundSpec& round) {
 std::uint64_t rounds_lacked(const Member& member, const RoundMachine& machine) {
   const std::uint64_t all = machine.counted_rounds(), next = machine.replica().next_round().value;
   const std::uint64_t many = std::max(kMissedMin, all / kEndOneIn);
-  const std::uint64_t missed = all - std::min(all, member.voted_rounds);
-  if (member.voted_rounds == 0 || missed >= std::max(many, all / 2)) return missed;
-  const std::uint64_t at_end = next - std::min(next, member.voted_until.value);
+  const std::uint64_t missed = all - std::min(all, member.statistics.voted_rounds());
+  if (member.statistics.voted_rounds() == 0 || missed >= std::max(many, all / 2)) return missed;
+  const std::uint64_t at_end = next - std::min(next, member.statistics.voted_until().value);
   return at_end >= many ? at_end : 0;
 }
 
 Attendance of_voter(const Member& member, const RoundMachine& machine) {
   const std::uint64_t all = machine.replica().next_round().value;
-  const std::string why = printable(member.last_abstention);
+  const std::string why = printable(member.statistics.last_abstention());
   // The run was given up in a round that waited for this trainer.
-  if (member.paused && all < machine.job().stop.rounds &&
+  if (member.paused() && all < machine.job().stop.rounds &&
       machine.roster().voted_count() < machine.job().round.quorum && is_about_trainer(why))
     return {Absence::NoTrainer, why};
   const std::uint64_t lacked = rounds_lacked(member, machine);
   if (lacked == 0) return {};
   // Its agent gives up after several crashes of the trainer, and may return late in the run.
-  if (member.votes == 0 && is_about_trainer(why)) return {Absence::NoTrainer, why};
-  if (member.abstentions > 0 && 2 * member.abstentions >= std::min(lacked, machine.rounds_closed()))
-    return because_of(why, member.last_abstention_kind == Abstention::Paused ? Absence::Paused
-                                                                             : Absence::UnfitData);
-  const bool is_gone = member.lost || member.goodbyes > 0 || (member.live && member.disconnected);
-  if (is_gone || 2 * (member.overtaken + member.abstentions) < lacked) return {Absence::Off};
+  if (member.statistics.votes() == 0 && is_about_trainer(why)) return {Absence::NoTrainer, why};
+  if (member.statistics.abstentions() > 0 &&
+      2 * member.statistics.abstentions() >= std::min(lacked, machine.rounds_closed()))
+    return because_of(why, member.statistics.last_abstention_kind() == Abstention::Paused
+                               ? Absence::Paused
+                               : Absence::UnfitData);
+  const bool is_gone =
+      member.lost() || member.statistics.goodbyes() > 0 || (member.live() && member.disconnected());
+  if (is_gone || 2 * (member.statistics.overtaken() + member.statistics.abstentions()) < lacked)
+    return {Absence::Off};
   return {Absence::TooSlow, longer_deadline(machine.job().round)};
 }
 
@@ -85,10 +89,10 @@ Attendance attendance_of(const RoundMachine& machine, const std::string& board) 
   if (has_shrunken_log(member, awaited))
     return {Absence::ShrunkenLog, counted(member.data.samples, "sample") + " instead of " +
                                       std::to_string(awaited.usual_samples(board))};
-  const bool is_in = member.known && member.misfit.empty();
+  const bool is_in = member.known() && member.misfit.empty();
   Attendance voter = is_in && machine.begun()
                          ? of_voter(member, machine)
-                         : Attendance{member.ready ? Absence::None : Absence::Off};
+                         : Attendance{member.ready() ? Absence::None : Absence::Off};
   if (voter.took_part()) return voter;
   if (!member.misfit.empty()) return {Absence::UnfitData, "it " + member.misfit};
   if (!member.last_failure.empty())

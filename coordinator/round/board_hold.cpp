@@ -10,9 +10,9 @@ namespace {
 
 std::string why_missing(const Member& member) {
   if (member.declined) return "it has declined the job";
-  if (!member.live || member.disconnected) return "not connected";
-  if (!member.ready) return "loading its data";
-  if (member.paused) return "paused: " + printable(member.last_abstention);
+  if (!member.live() || member.disconnected()) return "not connected";
+  if (!member.ready()) return "loading its data";
+  if (member.paused()) return "paused: " + printable(member.statistics.last_abstention());
   return "no answer";
 }
 
@@ -28,11 +28,11 @@ bool BoardHold::is_available() const {
 bool BoardHold::is_missing(const Member& member) const {
   // A board without a trainer joins a begun run without samples, also if it has another job.
   const bool has_data =
-      member.data.samples > 0 || member.voted_rounds > 0 || run_.job.privacy.enabled();
+      member.data.samples > 0 || member.statistics.voted_rounds() > 0 || run_.job.privacy.enabled();
   const bool is_needed =
-      member.known && has_data && member.misfit.empty() && !member.marks.released;
+      member.known() && has_data && member.misfit.empty() && !member.marks.released;
   if (!is_needed) return false;
-  if (run_.phase == RunPhase::Voting) return !member.answered || member.paused;
+  if (run_.phase == RunPhase::Voting) return !member.answered_finally();
   const bool evaluates = member.data.held_out > 0U || member.data.only_recall;
   return evaluates && !end_.has_left(member.name);
 }

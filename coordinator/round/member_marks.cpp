@@ -18,7 +18,7 @@ Bytes pack_marks(const Roster& roster) {
   Bytes bytes;
   for (const auto& [name, member] : roster.members()) {
     const Member::Marks& marks = member.marks;
-    if (!member.known || marks == Member::Marks()) continue;
+    if (!member.known() || marks == Member::Marks()) continue;
     SavedMarks saved{.agent = member.id.value,
                      .text_size = static_cast<std::uint32_t>(marks.outlying.size())};
     if (marks.outvoted) saved.flags |= SavedMarks::kOutvoted;

@@ -130,8 +130,8 @@ void RoundMachine::on(Instant now, const PeerMessage& event) {
 void RoundMachine::on(Instant now, const PeerGarbage& event) {
   out_.count_garbage(event.why);
   Member* member = roster_.find(event.peer);
-  if (member != nullptr) ++member->refusals[static_cast<std::size_t>(RefusalReason::Malformed)];
-  if (member != nullptr && !member->ready && phase_ == Phase::Gathering)
+  if (member != nullptr) member->statistics.on_refusal(RefusalReason::Malformed);
+  if (member != nullptr && !member->ready() && phase_ == Phase::Gathering)
     admission_.awaited().block(member->name, kUnreadableHello);
   if (member != nullptr) wait_no_longer(now, *member);
 }
@@ -241,7 +241,7 @@ void RoundMachine::finish() {
   catch_up_ = CatchUpServer(run_);  // releases memory for writing the model
   for (const auto& [name, member] : roster_.members())
     if (member.declined)
-      out_.send(member.peer, Refuse{RefusalReason::NotBegun, "the run is over", {}});
+      out_.send(member.peer(), Refuse{RefusalReason::NotBegun, "the run is over", {}});
   out_.summarise();
   out_.add(FinishRun{end_.summary()});
 }
@@ -251,8 +251,9 @@ void RoundMachine::finish() {
 void RoundMachine::publish(const Message& message) {
   std::vector<PeerId> peers;
   for (const Member* member : roster_.participants())
-    if (member->live && member->ready && member->abilities.one_connection && !member->disconnected)
-      peers.push_back(member->peer);
+    if (member->live() && member->ready() && member->abilities.one_connection &&
+        !member->disconnected())
+      peers.push_back(member->peer());
   out_.add(Publish{encode(message), std::move(peers)});
 }
 

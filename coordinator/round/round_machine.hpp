@@ -106,7 +106,7 @@ class RoundMachine {
   const std::string& misfit_of_start() const { return misfit_of_start_; }
   /// Since this process started.
   std::uint64_t rounds_closed() const { return rounds_closed_; }
-  /// The closed rounds that Member::voted_rounds refers to.
+  /// The closed rounds that MemberStatistics::voted_rounds() refers to.
   std::uint64_t counted_rounds() const { return replica_.next_round().value - counted_from_.value; }
   bool finished() const { return phase_ == Phase::Done; }
   /// True after the last round, also while the agents have yet to confirm the end.
@@ -132,7 +132,8 @@ class RoundMachine {
   RoundId held_out_round() const { return evaluations_.held_out_round(); }
   /// See KeepEvaluation. It causes no action.
   void keep_evaluation(RoundId round, bool is_offered) {
-    is_offered ? evaluations_.show_kept() : evaluations_.keep(round);
+    if (is_offered) return evaluations_.show_kept();
+    evaluations_.keep(round);
   }
   /// adapted() of the kept model.
   AdaptedResults kept_adapted() const { return evaluations_.kept_adapted(); }
@@ -141,8 +142,6 @@ class RoundMachine {
 
  private:
   using Phase = RunPhase;
-  // Weight of the newest value in smoothed figures of an agent.
-  static constexpr double kSmoothing = 0.2;
 
   RoundMachine(Job job, std::string job_text, RunState state, std::uint16_t update_port,
                Instant now);
@@ -179,8 +178,8 @@ class RoundMachine {
   std::optional<Refuse> objection_to(const Member& member, const Vote& vote) const;
   void count_vote(Instant now, Member& member, const Vote& vote);
   void wait_through_rest(Member& member, const Vote& vote);
-  void measure_response(Instant now, Member& member);
-  void count_abstention(Member& member, const Vote& vote);
+  void take_answer(Instant now, Member& member, const Vote& vote);
+  void count_abstention(Member& member, const Vote& vote, bool follows_pause);
   void wait_no_longer(Instant now, Member& member);
   void note_late(Instant now, Member& member, RoundId voted);
 
@@ -195,7 +194,7 @@ class RoundMachine {
   void time_evaluation_by_round(Instant now);
   void note_wait();
   void give_up_missing();
-  void close_round(Instant now);
+  void close_round(Instant now, Closing closing);
   void count_voters();
   void compare_voters();
   void complete_round(Instant now);
@@ -213,7 +212,7 @@ class RoundMachine {
   /// True if the agent has to fetch a given initial model before its first vote, because the seed
   /// does not determine it.
   bool fetches_start(const Member& member) const {
-    return !job_.start.empty() && member.votes == 0;
+    return !job_.start.empty() && member.statistics.votes() == 0;
   }
   /// Cost: O(agents), so it is not called for single messages.
   void adapt_deadline_length();

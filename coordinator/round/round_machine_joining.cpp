@@ -82,10 +82,10 @@ void RoundMachine::on(Instant /*now*/, const PeerGone& event) {
 }
 
 void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello) {
-  const bool was_ready = member.ready;
+  const bool was_ready = member.ready();
   if (admission_.defer_data(member, hello)) return;
   if (!admission_.accept_data(now, member, hello, normalisation_)) return wait_for_fewer(now);
-  if (!was_ready) member.last_answer = now;  // its absence is no delay of a vote
+  if (!was_ready) member.statistics.on_return(now);
   if (hold_.is_available() && !member.marks.of_job &&
       awaited_boards().own().contains(member.name)) {
     member.marks.of_job = true;
@@ -98,12 +98,12 @@ void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello)
   }
   if (phase_ == Phase::Gathering) {
     try_begin(now);
-    if (phase_ != Phase::Gathering || !member.live) return;
+    if (phase_ != Phase::Gathering || !member.live()) return;
   }
-  out_.send(member.peer, welcome_for(member));
+  out_.send(member.peer(), welcome_for(member));
   if (phase_ != Phase::Finishing) return;
   if (!was_ready && hello.run != run_) end_.add_agent();  // others were counted when they joined
-  out_.send(member.peer, end_.goodbye(evaluations_.round_to_keep()));
+  out_.send(member.peer(), end_.goodbye(evaluations_.round_to_keep()));
 }
 
 Welcome RoundMachine::welcome_for(const Member& member) const {
@@ -124,7 +124,7 @@ void RoundMachine::on(Instant now, const AgentRevoked& event) {
   first_votes_.forget(event.name);
   evaluations_.forget(event.name);
   Member* member = roster_.find_name(event.name);
-  if (member != nullptr && member->live) roster_.leave(*member);
+  if (member != nullptr && member->live()) roster_.leave(*member);
   wait_for_fewer(now);
 }
 
@@ -146,13 +146,17 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUp
     return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
                               replica_.next_round()});
   // The agent requests the update for its last vote: the broadcast did not arrive.
-  if (request.has_replica && member->votes > 0 && request.next_round == member->vote.round)
-    member->asked_since_vote = true;
-  if (!request.continues_snapshot() && !request.has_replica && request.run == run_ &&
-      !fetches_start(*member) && !std::exchange(member->differs, true) &&
-      std::has_single_bit(++member->resyncs))
-    out_.note_on_agent(AgentTopic::Snapshot, NoteLevel::Info,
-                       "agent " + member->name + " fetches the current model");
+  if (request.has_replica && member->statistics.votes() > 0 &&
+      request.next_round == member->vote.round)
+    member->statistics.on_missed_update();
+  const bool replaces_replica = !request.continues_snapshot() && !request.has_replica &&
+                                request.run == run_ && !fetches_start(*member);
+  if (replaces_replica && !member->statistics.is_resyncing()) {
+    member->statistics.on_resync();
+    if (std::has_single_bit(member->statistics.resyncs()))
+      out_.note_on_agent(AgentTopic::Snapshot, NoteLevel::Info,
+                         "agent " + member->name + " fetches the current model");
+  }
   for (auto& frames : catch_up_.answer(request, replica_, deadline_ms()))
     out_.add(SendTo{peer, std::move(frames)});
 }
@@ -168,9 +172,8 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbe
   if (member == nullptr)
     return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
                               replica_.next_round()});
-  member->busy = beat.activity == Activity::Training || beat.activity == Activity::CatchingUp;
-  member->heat_c = beat.heat_c;
-  member->load = beat.load;
+  const bool busy = beat.activity == Activity::Training || beat.activity == Activity::CatchingUp;
+  member->board = {.busy = busy, .heat_c = beat.heat_c, .load = beat.load};
   out_.send(peer, admission_.heartbeat_for(*member));
   // Repeats the end of the run until the agent confirms it, because the broadcast may have been
   // lost.

@@ -19,17 +19,6 @@ Answer answer_of(const Vote& vote) {
   return vote.abstention == Abstention::Paused ? Answer::Pause : Answer::Abstention;
 }
 
-// Equal successive votes are only counted in these rounds, because honest agents repeat votes late
-// in a training.
-constexpr std::uint64_t kRepeatsUntil = 64;
-
-/// True if the signs equal those of the previous vote. Ignores the last byte, which may contain
-/// padding.
-bool repeats(const Member& member, const Vote& vote) {
-  return member.votes > 1 && std::ranges::equal(member.signs.bytes().first(vote.signs.size() - 1),
-                                                vote.signs.first(vote.signs.size() - 1));
-}
-
 }  // namespace
 
 std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vote& vote) const {
@@ -40,7 +29,7 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
   if (vote.run != run_)
     return no(RefusalReason::WrongRun,
               "a vote of run " + to_hex(vote.run.value) + "; this is run " + to_hex(run_.value));
-  if (!begun() || !member.ready) return no(RefusalReason::NotBegun, "no round is open yet");
+  if (!begun() || !member.ready()) return no(RefusalReason::NotBegun, "no round is open yet");
   if (vote.round < open || phase_ == Phase::Finishing)
     return no(RefusalReason::LateVote, "round " + std::to_string(vote.round.value) +
                                            " is closed; round " + std::to_string(open.value) +
@@ -49,7 +38,7 @@ std::optional<Refuse> RoundMachine::objection_to(const Member& member, const Vot
     return no(RefusalReason::EarlyVote, "round " + std::to_string(vote.round.value) +
                                             " is not open yet; round " +
                                             std::to_string(open.value) + " is open");
-  if (member.answered && !member.paused)
+  if (member.answered_finally())
     return no(RefusalReason::RepeatedVote, "already voted in this round");
   if (vote.digest != replica_.digest())
     return no(RefusalReason::WrongDigest,
@@ -82,7 +71,7 @@ void RoundMachine::on_message(Instant now, const PeerId& peer, const Vote& vote)
     const RefusalReason reason = objection->reason;
     // Agents of signet 0.1.0 fetch a given model after their first vote was refused.
     if (reason != RefusalReason::WrongDigest || !fetches_start(*member)) {
-      ++member->refusals[static_cast<std::size_t>(reason)];
+      member->statistics.on_refusal(reason);
       ++round_.refused;
     }
     out_.refuse(peer, std::move(*objection));
@@ -98,50 +87,44 @@ void RoundMachine::on_message(Instant now, const PeerId& peer, const Vote& vote)
 
 /// A rest is no answer, because the vote follows it. The round gets the time for one rest.
 void RoundMachine::wait_through_rest(Member& member, const Vote& vote) {
-  member.last_rest = printable(vote.reason);
+  member.statistics.on_rest(printable(vote.reason));
   roster_.await(member);
-  if (!std::exchange(round_.has_rest, true))
-    round_.deadline += kRestsPerGradient * deadline_length_;
+  if (!round_.has_rest) round_.deadline += kRestsPerGradient * deadline_length_;
+  round_.has_rest = true;
 }
 
 void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
-  const bool was_paused = member.paused;
-  const Answer answer = answer_of(vote);
-  // Abstentions, and votes after a pause, do not show how long a gradient takes.
-  if (!was_paused && answer != Answer::Pause) measure_response(now, member);
-  roster_.answer(member, answer);
-  if (roster_.missing_count() == 0 && now > round_.last_answer)
-    member.delay += now - round_.last_answer;
-  member.last_answer = round_.last_answer = now;
-  member.quiet_from = RoundId{replica_.next_round().value + 1};
-  member.abstaining = answer != Answer::Vote;
-  member.vote = vote;
-  epsilon_reported_ = std::max(epsilon_reported_, double{vote.epsilon.value_or(0)});
-  if (vote.abstention == Abstention::BudgetSpent) ++round_.without_budget;
-  member.vote.signs = member.vote.abstained = {};
-  if (answer != Answer::Vote) {
-    member.vote.overflows = {};
-    member.last_abstention = vote.reason;
-    member.last_abstention_kind = vote.abstention;
-    if (!was_paused) count_abstention(member, vote);
-    return;
-  }
-  ++member.votes;
-  member.fetched = std::exchange(member.asked_since_vote, false) ? member.fetched + 1 : 0;
-  member.differs = false;
-  const std::size_t dimension = replica_.signs_count();
-  if (member.signs.dimension() != dimension) member.signs = SignVector(dimension);
-  if (vote.round.value < kRepeatsUntil)
-    member.repeats = repeats(member, vote) ? member.repeats + 1 : 0;
-  auto kept = member.signs.assign(vote.signs);
-  SIGNET_CHECK(kept, "the size was checked by objection_to()");
-  member.abstained = SignVector();
-  if (!vote.abstained.empty()) {
-    auto plane = SignVector::from_bytes(vote.abstained, dimension);
-    SIGNET_CHECK(plane, "both planes have one size, the codec checked");
-    member.abstained = std::move(*plane);
-  }
+  const bool follows_pause = member.paused();
+  take_answer(now, member, vote);
+  if (!member.voted()) return count_abstention(member, vote, follows_pause);
+  member.statistics.on_vote(vote, member.signs);
+  member.keep(vote, replica_.signs_count());
   out_.note_on_votes(rule_->add(member, 1));
+}
+
+/// What votes and abstentions have in common.
+void RoundMachine::take_answer(Instant now, Member& member, const Vote& vote) {
+  const Answer answer = answer_of(vote);
+  // Pauses, and the answers that follow them, do not show how long a gradient takes.
+  if (!member.paused() && answer != Answer::Pause)
+    member.statistics.on_response(now - round_.opened);
+  roster_.answer(member, answer);
+  const bool was_last = roster_.missing_count() == 0 && now > round_.last_answer;
+  member.statistics.on_answer(now, vote.round, was_last ? now - round_.last_answer : Duration{});
+  round_.last_answer = now;
+  epsilon_reported_ = std::max(epsilon_reported_, double{vote.epsilon.value_or(0)});
+}
+
+void RoundMachine::count_abstention(Member& member, const Vote& vote, bool follows_pause) {
+  member.statistics.on_abstention(vote, follows_pause);
+  member.keep(vote, replica_.signs_count());
+  if (vote.abstention == Abstention::BudgetSpent) ++round_.without_budget;
+  const std::uint64_t count = member.statistics.abstentions();
+  if (follows_pause || !std::has_single_bit(count)) return;  // logged at powers of two only
+  out_.note_on_agent(AgentTopic::Abstained, member.paused() ? NoteLevel::Info : NoteLevel::Warning,
+                     "agent " + member.name + " abstained in round " +
+                         std::to_string(vote.round.value) + ": " + vote.reason + " (" +
+                         std::to_string(count) + " so far)");
 }
 
 /// For the round that closes.
@@ -150,46 +133,31 @@ void RoundMachine::count_voters() {
   std::size_t voters = 0;
   bool has_new_voter = false;
   for (Member* member : roster_.participants()) {
-    if (!member->voted || has_shrunken_log(*member, awaited_boards())) continue;
+    if (!member->voted() || has_shrunken_log(*member, awaited_boards())) continue;
     ++voters;
-    ++member->voted_rounds;
-    has_new_voter |= std::exchange(member->voted_until, round.next()) != round;
+    has_new_voter = has_new_voter || member->statistics.voted_until() != round;
+    member->statistics.on_voted_round(round);
   }
-  if (std::exchange(last_voters_, voters) == voters && !has_new_voter) return;
+  if (last_voters_ == voters && !has_new_voter) return;
+  last_voters_ = voters;
   std::vector<VoteCount> counts;
   for (const auto& [name, member] : roster_.members())
-    if (member.voted_rounds > 0)
-      counts.push_back({member.id.value, member.voted_rounds, member.voted_until});
+    if (member.statistics.voted_rounds() > 0)
+      counts.push_back(
+          {member.id.value, member.statistics.voted_rounds(), member.statistics.voted_until()});
   out_.add(SaveVoteCounts{pack_vote_counts(counts, counted_from_, round.next())});
-}
-
-void RoundMachine::measure_response(Instant now, Member& member) {
-  const double took = seconds(now - round_.opened);
-  member.response_s += (took - member.response_s) * (member.response_s > 0 ? kSmoothing : 1.0);
-  member.lateness -= member.lateness * kSmoothing;
-}
-
-// Logged at powers of two only.
-void RoundMachine::count_abstention(Member& member, const Vote& vote) {
-  if (!std::has_single_bit(++member.abstentions)) return;
-  out_.note_on_agent(AgentTopic::Abstained,
-                     vote.abstention == Abstention::Paused ? NoteLevel::Info : NoteLevel::Warning,
-                     "agent " + member.name + " abstained in round " +
-                         std::to_string(vote.round.value) + ": " + vote.reason + " (" +
-                         std::to_string(member.abstentions) + " so far)");
 }
 
 // An agent that sends invalid messages would delay each round until its deadline. Rounds wait for
 // it again after its next valid vote.
 void RoundMachine::wait_no_longer(Instant now, Member& member) {
-  if (!member.awaited) return;
+  if (!member.awaited()) return;
   roster_.give_up(member);
   try_close(now);
 }
 
 void RoundMachine::note_late(Instant now, Member& member, RoundId voted) {
-  ++member.late;
-  member.lateness += (1 - member.lateness) * kSmoothing;
+  member.statistics.on_late();
   if (phase_ != Phase::Voting) return;
   // The vote was fast enough, but the round did not wait for this agent, for example because it has
   // just joined: later rounds do. Slower agents may still vote, but rounds do not wait for them.

@@ -98,7 +98,7 @@ bool RunEnd::waits(Instant now, bool absent) {
   if (now >= until_)
     for (const Member* member : run_.roster.participants()) {
       const std::uint64_t held_out = summary_.stopped ? 0 : member->data.held_out.value_or(0);
-      if (member->live && member->busy)
+      if (member->live() && member->board.busy)
         until_ = std::max(until_, since_ + evaluation_deadline(run_.job, held_out));
     }
   return (run_.roster.live_count() > 0 || absent) && now < until_;

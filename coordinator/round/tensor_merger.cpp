@@ -54,7 +54,7 @@ bool TensorMerger::is_due(std::uint64_t done) const {
 void TensorMerger::open(Instant now, SharedSnapshot snapshot, const Roster& roster) {
   open_ = Merge{std::move(snapshot), now + wait_};
   for (const Member* member : roster.participants())
-    if (member->voted) open_->voters.insert(member->id.value);
+    if (member->voted()) open_->voters.insert(member->id.value);
 }
 
 void TensorMerger::open_final(Instant now, SharedSnapshot snapshot) {
@@ -76,16 +76,16 @@ Status TensorMerger::check(const ExternalTensors& report) const {
 }
 
 void TensorMerger::add(const Member& member, const Tensors& report, CoordinatorActions& out) {
-  if (!tensors_ || !member.ready || report.run != run_) return;
+  if (!tensors_ || !member.ready() || report.run != run_) return;
   if (!open_ || report.round != open_->snapshot->next_round ||
       report.digest != open_->snapshot->digest) {
     out.emplace_back(
-        SendTo{member.peer, encode(Tensors{run_, report.round, report.digest, *tensors_})});
+        SendTo{member.peer(), encode(Tensors{run_, report.round, report.digest, *tensors_})});
     return;
   }
   BoardReport& board = open_->reports[member.id.value];
   open_->bytes -= tensor_bytes(board.tensors);
-  board = {member.name, member.peer, std::max<std::uint64_t>(1, member.data.samples), {}};
+  board = {member.name, member.peer(), std::max<std::uint64_t>(1, member.data.samples), {}};
   if (auto valid = check(report.tensors); !valid)
     return warn_of_report(member.name, valid.error().message, out);
   board.tensors = report.tensors;
@@ -101,7 +101,7 @@ void TensorMerger::try_close(Instant now, const Roster& roster, CoordinatorActio
   if (!open_ || (open_->final && open_->reports.empty())) return;
   const auto is_missing = [this](const auto& entry) {
     const Member* member = &entry.second;
-    return member->live && member->ready && member->abilities.sends_tensors &&
+    return member->live() && member->ready() && member->abilities.sends_tensors &&
            (open_->final || open_->voters.contains(member->id.value)) &&
            !open_->reports.contains(member->id.value);
   };

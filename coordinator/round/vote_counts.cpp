@@ -26,11 +26,11 @@ Result<RoundId> restore_vote_counts(ByteView saved, RoundId next, Roster& roster
   for (const auto& [name, known] : roster.members()) {
     const auto count = std::ranges::lower_bound(counts, known.id.value, {}, &VoteCount::agent);
     if (count == counts.end() || count->agent != known.id.value) continue;
-    Member& member = *roster.find_name(name);
     // A crash may also have lost rounds that were counted already.
-    member.voted_until = count->until == range.until ? next : std::min(count->until, next);
+    const RoundId until = count->until == range.until ? next : std::min(count->until, next);
     const std::uint64_t missed = count->until.value - count->rounds;
-    member.voted_rounds = member.voted_until.value - std::min(member.voted_until.value, missed);
+    const std::uint64_t rounds = until.value - std::min(until.value, missed);
+    roster.find_name(name)->statistics.restore_voted_rounds(rounds, until);
   }
   return std::min(RoundId{range.rounds}, next);
 }

@@ -1,4 +1,4 @@
-// The saved form of Member::voted_rounds and voted_until, so that they outlast a restart.
+// The saved form of MemberStatistics::voted_rounds() and voted_until().
 //
 // A run saves it only when a board begins or ceases to vote. The voters of the saved round have
 // therefore voted in all later rounds too, and a steady fleet writes it once.

@@ -16,7 +16,7 @@ signet_add_tests(mqtt PROGRAM coordinator SOURCES mqtt/home_assistant_test.cpp
 signet_add_tests(runs PROGRAM coordinator SOURCES runs/find_model_test.cpp runs/saved_rounds_test.cpp
   LINK signet::memory_store signet::platform signet::runs)
 signet_add_tests(life PROGRAM round SOURCES lifecycle/sizing_test.cpp LINK signet::lifecycle)
-signet_add_tests(roster PROGRAM round SOURCES roster/roster_test.cpp LINK signet::round)
+signet_add_tests(roster PROGRAM round SOURCES roster/member_statistics_test.cpp roster/roster_test.cpp LINK signet::round)
 signet_add_tests(round
   SOURCES round/attendance_test.cpp round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
           round/ending_test.cpp round/expected_agents_test.cpp round/holdout_result_test.cpp

@@ -125,7 +125,7 @@ signet_mutant(early-vote "a vote for the next round counts"
 [[if (vote.round > open)]] [[if (vote.round > open.next())]])
 signet_mutant(second-vote "a second vote of one agent counts"
   coordinator/round/round_machine_votes.cpp
-[[if (member.answered && !member.paused)]] [[if (member.answered && !member.paused && !member.voted)]])
+[[if (member.answered_finally())]] [[if (member.answered_finally() && !member.voted())]])
 signet_mutant(vote-unchecked "a vote at other parameters counts"
   coordinator/round/round_machine_votes.cpp
 [[if (vote.digest != replica_.digest())]] [[if (vote.digest != replica_.digest() && vote.digest == 0)]])
@@ -139,8 +139,8 @@ signet_mutant(round-not-opened "who voted in the last round may not vote in this
 ]])
 signet_mutant(left-voter-forgotten "who votes and leaves has no part in the rate of its round"
   coordinator/roster/roster.cpp
-[[member.live = member.ready = member.awaited = false; });]]
-[[member.live = member.ready = member.awaited = false; });
+[[member.live_ = member.ready_ = member.awaited_ = false; });]]
+[[member.live_ = member.ready_ = member.awaited_ = false; });
   participants_.erase(&member);]])
 
 signet_mutant(unknown-voters-ignored "votes of voters that are not known yet count for nothing, even alone"
@@ -169,7 +169,7 @@ signet_mutant(deadline-not-renewed "a round without a quorum does not look again
 [[  note_wait();]])
 signet_mutant(pause-is-an-answer-for-good "an agent that paused may not vote in the round any more"
   coordinator/round/round_machine_votes.cpp
-[[if (member.answered && !member.paused)]] [[if (member.answered)]])
+[[if (member.answered_finally())]] [[if (member.answered())]])
 signet_mutant(vote-not-repeated "an agent does not repeat a vote that was lost"
   agent/session/agent_session.cpp
 [[now - vote_.sent > std::max(job_->round.heartbeat / 2]] [[vote_.sent - now > std::max(job_->round.heartbeat / 2]])

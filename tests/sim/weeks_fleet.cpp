@@ -305,7 +305,7 @@ void Fleet::check_beginning() {
     FAIL("run " << process_->number << " begins with too few boards");
   if (own == job_boards_.end() || run().open_for >= kWait - 2 * kStep) return;
   for (const std::string& board : own->second)
-    if (!roster.members().contains(board) || !roster.members().at(board).live)
+    if (!roster.members().contains(board) || !roster.members().at(board).live())
       FAIL("run " << process_->number << " has not waited for " << board);
 }
 

@@ -98,9 +98,9 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
 /// it from the third time on, as long as it sends messages.
 bool Admission::two_boards(Instant now, const PeerId& peer, const std::string& name) {
   Member* member = run_.roster.find_name(name);
-  if (member == nullptr || !member->live || member->peer == peer) return false;
+  if (member == nullptr || !member->live() || member->peer() == peer) return false;
   const bool was_shared = member->returns.is_shared(now);
-  member->returns.note(now, member->peer, peer);
+  member->returns.note(now, member->peer(), peer);
   if (was_shared || !member->returns.is_shared(now)) return was_shared;
   run_.out.note_on_agent(AgentTopic::Shared, NoteLevel::Warning,
                          "two boards use the key of agent " + name +
@@ -122,7 +122,7 @@ void Admission::note_claim(Instant now, Member& holder) {
   }
   holder.rival.last_claim = now;
   if (holder.rival.contested ||
-      holder.last_heard - *holder.rival.claimed < run_.job.round.heartbeat * 5 / 2)
+      holder.last_heard() - *holder.rival.claimed < run_.job.round.heartbeat * 5 / 2)
     return;
   holder.rival.contested = true;
   run_.out.note_on_agent(
@@ -138,7 +138,7 @@ void Admission::check_holder(Instant now, const std::string& name) {
   Member& holder = *run_.roster.find_name(name);
   if (holder.last_check && now - *holder.last_check < kCheckEvery) return;
   holder.last_check = now;
-  run_.out.send(holder.peer, heartbeat_for(holder));
+  run_.out.send(holder.peer(), heartbeat_for(holder));
 }
 
 bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
@@ -159,14 +159,14 @@ bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
   awaited_.accept(member.name);
   member.declined = false;
   member.misfit.clear();
-  const bool was_ready = member.ready;
+  const bool was_ready = member.ready();
   member.last_failure.clear();
   member.data = *std::move(data);
   run_.roster.mark_ready(member);
   if (!begun_with) ready_data_.add(member);
   note_no_holdout(member);
   note_no_adaptation(member, hello);
-  if (member.joins == 0)
+  if (member.statistics.joins() == 0)
     for (Note& note : DataComparison::check_few_samples(run_.job, member))
       run_.out.note_on_agent(AgentTopic::FewSamples, note.level, std::move(note.text));
   // Growing data would be saved often; a trainer brings its samples after the agent joined.
@@ -178,11 +178,11 @@ bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
                                  ? " with " + std::to_string(member.data.samples) + " samples"
                              : run_.job.privacy.enabled() ? ""
                                                           : "; its trainer is not connected yet";
-    if (std::has_single_bit(++member.joins))
-      run_.out.note_on_agent(
-          AgentTopic::Joined, NoteLevel::Info,
-          "agent " + member.name + " joined" + with +
-              (member.joins > 2 ? " (" + counted(member.joins, "time") + ")" : ""));
+    member.statistics.on_join();
+    if (const std::uint64_t joins = member.statistics.joins(); std::has_single_bit(joins))
+      run_.out.note_on_agent(AgentTopic::Joined, NoteLevel::Info,
+                             "agent " + member.name + " joined" + with +
+                                 (joins > 2 ? " (" + counted(joins, "time") + ")" : ""));
   }
   return true;
 }
@@ -222,7 +222,7 @@ void Admission::decide_columns(Instant now) {
     std::vector<std::string> columns = hello.data.columns;
     for (std::string& column : columns) column = lower_case(column);
     std::ranges::sort(columns);
-    if (Member* member = run_.roster.find_name(name); member != nullptr && member->live)
+    if (Member* member = run_.roster.find_name(name); member != nullptr && member->live())
       by_columns[columns].push_back(member);
   }
   const auto accept = [&](Group& group) {
@@ -264,13 +264,13 @@ void Admission::note_failure(Instant now, const std::string& name, const std::st
 
 void Admission::refuse_data(Instant now, Member& member, std::string why) {
   note_failure(now, member.name, "it " + why);
-  const std::uint64_t count =
-      ++member.refusals[static_cast<std::size_t>(RefusalReason::DataMismatch)];
+  member.statistics.on_refusal(RefusalReason::DataMismatch);
+  const std::uint64_t count = member.statistics.refused(RefusalReason::DataMismatch);
   const std::string text = "agent '" + member.name + "' " + why;
   if (std::has_single_bit(count) || (why != member.misfit && count < kFailuresLogged))
     run_.out.note_on_agent(AgentTopic::Refused, NoteLevel::Warning, text);
   member.misfit = std::move(why);
-  run_.out.refuse(member.peer, {RefusalReason::DataMismatch, text, {}});
+  run_.out.refuse(member.peer(), {RefusalReason::DataMismatch, text, {}});
   run_.roster.leave(member);
 }
 
@@ -322,12 +322,12 @@ Welcome Admission::welcome_for(const Member& member) const {
 }
 
 Heartbeat Admission::heartbeat_for(const Member& member) const {
-  const Activity activity = !member.ready                       ? Activity::Loading
+  const Activity activity = !member.ready()                     ? Activity::Loading
                             : run_.phase == RunPhase::Gathering ? Activity::Waiting
                             : run_.phase == RunPhase::Voting    ? Activity::Idle
                                                                 : Activity::Finished;
   // After a pause, the vote is still missing: otherwise a lost vote would not be repeated.
-  return {run_.id, run_.replica.next_round(), activity, member.answered && !member.paused};
+  return {run_.id, run_.replica.next_round(), activity, member.answered_finally()};
 }
 
 void Admission::note_goodbye(Instant now, Member& member, const Goodbye& goodbye) {
@@ -339,7 +339,9 @@ void Admission::note_goodbye(Instant now, Member& member, const Goodbye& goodbye
   if (failed) note_failure(now, member.name, printable(goodbye.text));
   // New errors are logged, because somebody may be repairing the board.
   const bool news = failed && goodbye.text != member.last_failure;
-  if (std::has_single_bit(++member.goodbyes) || (news && member.goodbyes < kFailuresLogged))
+  member.statistics.on_goodbye();
+  const std::uint64_t count = member.statistics.goodbyes();
+  if (std::has_single_bit(count) || (news && count < kFailuresLogged))
     run_.out.note_on_agent(
         failed ? AgentTopic::Failed : AgentTopic::Left,
         failed && awaited_.may_blame(member.name) ? NoteLevel::Warning : NoteLevel::Info,

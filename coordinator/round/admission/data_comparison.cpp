@@ -72,7 +72,7 @@ std::vector<std::vector<std::uint32_t>> class_samples_of(const Roster::Participa
   std::vector<std::vector<std::uint32_t>> all;
   std::map<std::string, std::size_t> places;  // of named classes
   for (const Member* member : participants) {
-    if (!member->live || !member->ready) continue;
+    if (!member->live() || !member->ready()) continue;
     const DataSummary& data = member->data;
     if (data.class_samples.empty()) return {};
     std::vector<std::uint32_t> own;
@@ -134,7 +134,7 @@ std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
   std::vector<Member*> members;
   std::vector<DataSummary> parts;
   for (Member* member : participants) {
-    if (!member->live || !member->ready) continue;
+    if (!member->live() || !member->ready()) continue;
     members.push_back(member);
     parts.push_back(member->data);
   }
@@ -191,7 +191,7 @@ std::pair<Distribution, Note> DataComparison::find_distribution(
 std::optional<Note> DataComparison::compare_losses(const Roster::Participants& participants) {
   // The loss of a vote by local steps is that of the first step, at the x_k that all agents share.
   for (const Member* member : participants)
-    if (member->voted)
+    if (member->voted())
       likeness_.add(member->name, double{member->vote.loss}, member->vote.samples / local_steps_,
                     member->data.samples);
   likeness_.end_round();

@@ -17,7 +17,7 @@ std::vector<const DataSummary*> ReadyData::others(const Member& member) {
   const auto add_first = [&](Members& members, const auto& still_has) {
     for (auto at = members.begin(); at != members.end();) {
       const Member& other = *at->second;
-      if (!other.live || !other.ready || !still_has(other.data)) {
+      if (!other.live() || !other.ready() || !still_has(other.data)) {
         at = members.erase(at);
       } else if (&other == &member) {
         ++at;

@@ -65,7 +65,8 @@ void Evaluations::open(Instant now, CatchUpServer& snapshots) {
   open_->opened = now;
   open_->due = now + run_.job.round.deadline_max;
   for (const Member* member : run_.roster.participants())
-    if (member->live && member->voted && (member->data.held_out > 0U || member->data.only_recall)) {
+    if (member->live() && member->voted() &&
+        (member->data.held_out > 0U || member->data.only_recall)) {
       open_->missing.insert(member->name);
       open_->due = std::max(open_->due,
                             now + evaluation_deadline(run_.job, member->data.held_out.value_or(0)));
@@ -78,10 +79,10 @@ void Evaluations::open(Instant now, CatchUpServer& snapshots) {
 
 bool Evaluations::add(Instant now, Member& member, const Holdout& holdout) {
   if (!fits_model(holdout.sums, run_.job.model)) {
-    ++member.refusals[static_cast<std::size_t>(RefusalReason::Malformed)];
-    run_.out.refuse(member.peer, {RefusalReason::Malformed,
-                                  "the agent's evaluation results do not match the job's classes",
-                                  run_.replica.next_round()});
+    member.statistics.on_refusal(RefusalReason::Malformed);
+    run_.out.refuse(member.peer(), {RefusalReason::Malformed,
+                                    "the agent's evaluation results do not match the job's classes",
+                                    run_.replica.next_round()});
     return false;
   }
   const std::uint64_t told = member.data.held_out.value_or(0);
@@ -145,9 +146,10 @@ void Evaluations::show(const BoardEvaluation& closed) {
 std::vector<std::string> Evaluations::absent_from(const BoardEvaluation& closed) const {
   std::vector<std::string> absent;
   for (const auto& [name, member] : run_.roster.members()) {
-    const bool can =
-        member.peer.empty() ? member.known : member.votes > 0 && member.data.held_out > 0U;
-    if (can && !closed.boards.contains(name) && (member.live || !revoked_.contains(name)))
+    const bool can = member.peer().empty()
+                         ? member.known()
+                         : member.statistics.votes() > 0 && member.data.held_out > 0U;
+    if (can && !closed.boards.contains(name) && (member.live() || !revoked_.contains(name)))
       absent.push_back(name);
   }
   return absent;

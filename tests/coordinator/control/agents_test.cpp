@@ -62,7 +62,7 @@ TEST_CASE("an agent's figures are those of its member", "[coordinator][control]"
   CHECK(ada.late == 0);
   CHECK(ada.weight == 1);
   CHECK(*ada.response_s == Approx(0.1));
-  CHECK(*ada.mismatch == fixture.member("ada").mismatch);
+  CHECK(*ada.mismatch == fixture.member("ada").statistics.mismatch());
   CHECK_FALSE(ada.wrong_signs);
   CHECK(ada.refused.empty());
   CHECK(ada.remark.empty());

@@ -1,4 +1,3 @@
-#include <deque>
 #include <filesystem>
 #include <set>
 #include <string>
@@ -23,25 +22,29 @@ Classes classes_of(const std::vector<const DataSummary*>& data) {
 
 TEST_CASE("an agent that joins is compared with one agent per class, not with all",
           "[coordinator][fleet]") {
-  std::deque<Member> members(1000);
-  ReadyData ready;
-  CHECK(ready.others(members[0]).empty());
-  for (std::uint32_t i = 0; i < members.size(); ++i) {
-    members[i].id = AgentId{i};
-    members[i].live = members[i].ready = true;
-    members[i].data.classes = {i == 700 ? "rare" : i % 2 == 0 ? "even" : "odd"};
-    if (i == 800) members[i].data.columns = {"heat"};
-    ready.add(members[i]);
+  Roster roster(seconds(10));
+  std::vector<Member*> members;
+  for (int i = 0; i < 1000; ++i) {
+    const std::string name = "agent-" + std::to_string(i);
+    members.push_back(*roster.join(name, name, Instant{}, Duration::zero()));
   }
-  const auto others = ready.others(members[0]);
-  CHECK(others == std::vector<const DataSummary*>{&members[1].data, &members[800].data,
-                                                  &members[2].data, &members[700].data});
-  CHECK(classes_of(ready.others(members[700])) == Classes{"even", "odd"});
-  members[700].data.classes = {"new"};
-  ready.add(members[700]);
-  CHECK(classes_of(ready.others(members[0])) == Classes{"even", "new", "odd"});
-  members[700].live = false;
-  CHECK(classes_of(ready.others(members[0])) == Classes{"even", "odd"});
+  ReadyData ready;
+  CHECK(ready.others(*members[0]).empty());
+  for (std::uint32_t i = 0; i < members.size(); ++i) {
+    roster.mark_ready(*members[i]);
+    members[i]->data.classes = {i == 700 ? "rare" : i % 2 == 0 ? "even" : "odd"};
+    if (i == 800) members[i]->data.columns = {"heat"};
+    ready.add(*members[i]);
+  }
+  const auto others = ready.others(*members[0]);
+  CHECK(others == std::vector<const DataSummary*>{&members[1]->data, &members[800]->data,
+                                                  &members[2]->data, &members[700]->data});
+  CHECK(classes_of(ready.others(*members[700])) == Classes{"even", "odd"});
+  members[700]->data.classes = {"new"};
+  ready.add(*members[700]);
+  CHECK(classes_of(ready.others(*members[0])) == Classes{"even", "new", "odd"});
+  roster.leave(*members[700]);
+  CHECK(classes_of(ready.others(*members[0])) == Classes{"even", "odd"});
 }
 
 TEST_CASE("the length of the deadline is computed once per round", "[coordinator][fleet]") {

@@ -23,14 +23,14 @@ void check_counts(const Roster& roster) {
   Instant silence = kNever;
   std::vector<const Member*> participants;
   for (const auto& [name, m] : roster.members()) {
-    live += m.live ? 1U : 0U;
-    ready += m.live && m.ready ? 1U : 0U;
-    answered += m.answered ? 1U : 0U;
-    voted += m.voted ? 1U : 0U;
-    paused += m.paused ? 1U : 0U;
-    missing += m.live && m.awaited && !m.answered ? 1U : 0U;
-    if (m.live) silence = std::min(silence, m.last_heard + kSilent);
-    if ((m.live && m.ready) || m.answered) participants.push_back(&m);
+    live += m.live() ? 1U : 0U;
+    ready += m.live() && m.ready() ? 1U : 0U;
+    answered += m.answered() ? 1U : 0U;
+    voted += m.voted() ? 1U : 0U;
+    paused += m.paused() ? 1U : 0U;
+    missing += m.live() && m.awaited() && !m.answered() ? 1U : 0U;
+    if (m.live()) silence = std::min(silence, m.last_heard() + kSilent);
+    if ((m.live() && m.ready()) || m.answered()) participants.push_back(&m);
   }
   CHECK(std::ranges::equal(roster.participants(), participants));
   CHECK(roster.live_count() == live);
@@ -104,7 +104,7 @@ TEST_CASE("a peer is one agent, and an agent is one peer", "[coordinator][roster
   CHECK(roster.members().size() == 1);
   REQUIRE(roster.join("p1", "bob", at_ms(2), kTakenFor));
   CHECK(roster.find("p1")->name == "bob");
-  CHECK_FALSE(roster.find_name("ada")->live);
+  CHECK_FALSE(roster.find_name("ada")->live());
   CHECK(roster.live_count() == 1);
   // Another connection of bob, when his first one was silent for long enough.
   CHECK_FALSE(roster.join("p2", "bob", at_ms(2501), kTakenFor));
@@ -113,7 +113,7 @@ TEST_CASE("a peer is one agent, and an agent is one peer", "[coordinator][roster
   CHECK(roster.find("p2")->name == "bob");
   // The old peer may become somebody else without touching bob.
   REQUIRE(roster.join("p1", "ada", at_ms(2503), kTakenFor));
-  CHECK(roster.find("p2")->live);
+  CHECK(roster.find("p2")->live());
   CHECK(roster.live_count() == 2);
 }
 
@@ -147,7 +147,7 @@ TEST_CASE("silence is counted from the last message, for each agent alone",
   const auto lost = roster.lose_silent(at_ms(14'000));
   REQUIRE(lost.size() == 1);
   CHECK(lost[0]->name == "bob");
-  CHECK_FALSE(lost[0]->live);
+  CHECK_FALSE(lost[0]->live());
   CHECK(roster.find("p2") == nullptr);
   CHECK(roster.live_count() == 1);
   // Once lost, not lost again.
@@ -164,13 +164,13 @@ TEST_CASE("an agent that leaves is neither ready nor awaited", "[coordinator][ro
   CHECK(roster.ready_count() == 0);
   roster.mark_ready(**member);
   roster.answer(**member, Answer::Vote);
-  CHECK((*member)->awaited);
+  CHECK((*member)->awaited());
   CHECK(roster.ready_count() == 1);
   roster.leave(**member);
   CHECK(roster.ready_count() == 0);
-  CHECK_FALSE((*member)->ready);
-  CHECK_FALSE((*member)->awaited);
-  CHECK((*member)->voted);  // what it said stays said
+  CHECK_FALSE((*member)->ready());
+  CHECK_FALSE((*member)->awaited());
+  CHECK((*member)->voted());  // what it said stays said
 }
 
 TEST_CASE("a run has room for as many agents as a tally can count and no more",
@@ -245,7 +245,7 @@ TEST_CASE("names that were never ready are removed, beginning with the oldest",
     REQUIRE(roster.join("flood", name(i), at_ms(static_cast<std::int64_t>(i)), kTakenFor));
   const std::size_t last = kMembersMax + 9;
   CHECK(roster.members().size() == 3 + kUnreadyMax + 1);  // the last one is here still
-  CHECK(roster.find_name(name(last))->live);
+  CHECK(roster.find_name(name(last))->live());
   CHECK(roster.find_name(name(last - kUnreadyMax)) != nullptr);
   CHECK(roster.find_name(name(last - kUnreadyMax - 1)) == nullptr);
   CHECK(roster.find_name("here") == here);
@@ -254,7 +254,7 @@ TEST_CASE("names that were never ready are removed, beginning with the oldest",
   // One that comes back is as good as any other, and there is room for new ones.
   REQUIRE(roster.join("p2", name(last - kUnreadyMax), at_ms(70'000), kTakenFor));
   REQUIRE(roster.join("p3", "newcomer", at_ms(70'000), kTakenFor));
-  CHECK(roster.find_name(name(last - kUnreadyMax))->live);
+  CHECK(roster.find_name(name(last - kUnreadyMax))->live());
   CHECK(roster.participants().empty());
   check_counts(roster);
 }
@@ -266,7 +266,7 @@ TEST_CASE("a name is free after its connection is closed, and its owner may retu
   roster.disconnect("p2");  // nobody's
   CHECK_FALSE(roster.join("p2", "ada", at_ms(1), kTakenFor));
   roster.disconnect("p1");
-  CHECK(ada->live);  // It may still vote over another connection.
+  CHECK(ada->live());  // It may still vote over another connection.
   REQUIRE(roster.join("p2", "ada", at_ms(2), kTakenFor));
   CHECK(roster.find("p2") == ada);
   CHECK(roster.find("p1") == nullptr);

@@ -78,9 +78,9 @@ TEST_CASE("the counts of votes outlast any restarts", "[coordinator][round]") {
       if (with_bob) ++votes;
       if (with_bob) until = next;
       if (rng.below(10) == 0) fixture = reopened(next, fixture->vote_counts.back());
-      REQUIRE(fixture->member("ada").voted_rounds == next);
-      REQUIRE(fixture->member("bob").voted_rounds == votes);
-      REQUIRE(fixture->member("bob").voted_until.value == until);
+      REQUIRE(fixture->member("ada").statistics.voted_rounds() == next);
+      REQUIRE(fixture->member("bob").statistics.voted_rounds() == votes);
+      REQUIRE(fixture->member("bob").statistics.voted_until().value == until);
     }
   }
 }
@@ -106,7 +106,8 @@ TEST_CASE("a run without saved counts begins to count, and lost rounds do not co
   play_rounds(*fixture, 1, false);
   fixture = reopened(160, fixture->vote_counts.back());
   CHECK(fixture->machine().counted_rounds() == 10);
-  for (const char* name : {"ada", "bob"}) CHECK(fixture->member(name).voted_rounds == 10);
+  for (const char* name : {"ada", "bob"})
+    CHECK(fixture->member(name).statistics.voted_rounds() == 10);
 }
 
 TEST_CASE("damaged counts of votes are refused", "[coordinator][round]") {

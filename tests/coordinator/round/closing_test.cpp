@@ -80,8 +80,8 @@ TEST_CASE("a round without an awaited agent closes at its deadline and not earli
   fixture.pass(kTick);
   REQUIRE(fixture.open() == RoundId{2});
   CHECK(fixture.reports.back().voters == 2);
-  CHECK_FALSE(fixture.member("cid").awaited);
-  CHECK(fixture.member("cid").live);
+  CHECK_FALSE(fixture.member("cid").awaited());
+  CHECK(fixture.member("cid").live());
 
   // Nobody waits for it in the next round.
   fixture.vote("ada");
@@ -89,7 +89,7 @@ TEST_CASE("a round without an awaited agent closes at its deadline and not earli
   CHECK(fixture.open() == RoundId{3});
   // A vote in time is counted, and from then on it is awaited again.
   fixture.vote("cid");
-  CHECK(fixture.member("cid").awaited);
+  CHECK(fixture.member("cid").awaited());
   fixture.vote("ada");
   fixture.vote("bob");
   REQUIRE(fixture.open() == RoundId{4});
@@ -120,8 +120,8 @@ TEST_CASE("an agent that is late by less than a deadline is awaited, a later one
     fixture.tell(RoundFixture::peer_of("cid"), late);
     REQUIRE(fixture.last_to<Refuse>("cid") != nullptr);
     CHECK(fixture.last_to<Refuse>("cid")->reason == RefusalReason::LateVote);
-    CHECK(fixture.member("cid").awaited == slightly);
-    CHECK(fixture.member("cid").late == 1);
+    CHECK(fixture.member("cid").awaited() == slightly);
+    CHECK(fixture.member("cid").statistics.late() == 1);
     CHECK(fixture.now >= opened + fixture.job().round.deadline_min);
   }
 }
@@ -133,7 +133,7 @@ TEST_CASE("an agent within the deadline is awaited again, however fast the other
   RoundFixture fixture = quick_fixture(job);
   for (const char* name : {"ada", "bob"}) fixture.vote(name);
   fixture.pass(job.round.deadline_min);
-  REQUIRE_FALSE(fixture.member("cid").awaited);
+  REQUIRE_FALSE(fixture.member("cid").awaited());
   const SignVector signs = test::random_signs(test::kRoundDimension, 5);
   const Vote late = fixture.vote_of(signs);
   for (int round = 0; round < 300; ++round) {
@@ -158,7 +158,7 @@ TEST_CASE("a late vote for a forgotten round is refused, too", "[coordinator][ro
     REQUIRE(fixture.last_to<Refuse>("ada") != nullptr);
     CHECK(fixture.last_to<Refuse>("ada")->reason == RefusalReason::LateVote);
   }
-  CHECK(fixture.member("ada").late == 5);
+  CHECK(fixture.member("ada").statistics.late() == 5);
 }
 
 TEST_CASE("without a quorum a round waits, logs this at every deadline, and closes with it",
@@ -236,8 +236,8 @@ TEST_CASE("a silent agent is lost, and its vote still counts", "[coordinator][ro
   fixture.vote("bob", b);
   fixture.beat("cid");
   fixture.pass(kTick);
-  CHECK_FALSE(fixture.member("ada").live);
-  CHECK(fixture.member("bob").live);
+  CHECK_FALSE(fixture.member("ada").live());
+  CHECK(fixture.member("bob").live());
   CHECK(fixture.warned("agent ada is lost"));
   fixture.vote("cid", c);
   REQUIRE(fixture.saved.size() == 1);
@@ -277,7 +277,7 @@ TEST_CASE("a round closes when the only agent it waits for is lost or leaves",
   left.tell(RoundFixture::peer_of("cid"),
             Goodbye{test::kRoundRun, GoodbyeReason::Stopped, "stopped", {}, 0, 0, 0});
   CHECK(left.open() == RoundId{1});
-  CHECK_FALSE(left.member("cid").live);
+  CHECK_FALSE(left.member("cid").live());
 }
 
 TEST_CASE("an agent that computes for a minute is late and not lost", "[coordinator][round]") {
@@ -290,7 +290,7 @@ TEST_CASE("an agent that computes for a minute is late and not lost", "[coordina
     if (s % 10 == 0)
       for (const char* name : {"ada", "bob"}) fixture.vote(name);
   }
-  CHECK(fixture.member("cid").live);
+  CHECK(fixture.member("cid").live());
   CHECK(fixture.open() == RoundId{7});
   fixture.tell(RoundFixture::peer_of("cid"), late);
   REQUIRE(fixture.last_to<Refuse>("cid") != nullptr);
@@ -304,7 +304,7 @@ TEST_CASE("an agent that joins during a run votes at once and is awaited afterwa
   REQUIRE(fixture.last_to<Welcome>("dan") != nullptr);
   CHECK(fixture.last_to<Welcome>("dan")->begun);
   CHECK(fixture.last_to<Welcome>("dan")->round == RoundId{1});
-  CHECK_FALSE(fixture.member("dan").awaited);
+  CHECK_FALSE(fixture.member("dan").awaited());
   for (const char* name : {"ada", "bob", "cid"}) fixture.vote(name);
   CHECK(fixture.open() == RoundId{2});
   fixture.vote("dan");

@@ -121,7 +121,7 @@ TEST_CASE("the second agent with the same name is refused while the first one is
   REQUIRE(fixture.last<Refuse>("first") != nullptr);
   CHECK(fixture.last<Refuse>("first")->reason == RefusalReason::UnknownPeer);
   fixture.tell("second", fixture.vote_of(signs));
-  CHECK(fixture.member("ada").votes == 1);
+  CHECK(fixture.member("ada").statistics.votes() == 1);
 }
 
 TEST_CASE("an agent whose connection is closed can return over another one at once",
@@ -135,10 +135,10 @@ TEST_CASE("an agent whose connection is closed can return over another one at on
   // Whoever has the name is written to: only the transport knows whether its connection stands.
   REQUIRE(fixture.last<Heartbeat>("first") != nullptr);
   fixture.step(PeerGone{"first"});
-  CHECK(fixture.member("ada").live);
+  CHECK(fixture.member("ada").live());
   fixture.tell("second", RoundFixture::hello_of("ada", false));
   REQUIRE(fixture.last<Welcome>("second") != nullptr);
-  CHECK(fixture.member("ada").peer == "second");
+  CHECK(fixture.member("ada").peer() == "second");
   CHECK(fixture.machine().roster().live_count() == 2);
   // The new session's connection is another one.
   fixture.step(PeerGone{"first"});
@@ -155,7 +155,7 @@ TEST_CASE("a flood of hellos with the name of an agent is no flood of messages t
     fixture.now += std::chrono::milliseconds(1);
     fixture.tell("flood " + std::to_string(i), RoundFixture::hello_of("ada", false));
     beats += fixture.last_to<Heartbeat>("ada") != nullptr ? 1U : 0U;
-    CHECK(fixture.member("ada").peer == RoundFixture::peer_of("ada"));
+    CHECK(fixture.member("ada").peer() == RoundFixture::peer_of("ada"));
   }
   CHECK(beats == 10);
 }
@@ -301,12 +301,12 @@ TEST_CASE("garbage is counted for its sender and does not flood the log", "[coor
     CHECK(fixture.sent.empty());
   }
   fixture.step(PeerGarbage{"stranger", "no frames"});
-  CHECK(fixture.member("ada").refusals[static_cast<std::size_t>(RefusalReason::Malformed)] == 1000);
+  CHECK(fixture.member("ada").statistics.refused(RefusalReason::Malformed) == 1000);
   CHECK(fixture.warnings.size() == 10);  // 1, 2, 4, ... 512
   CHECK(fixture.warned("total so far: 512"));
   for (const Message& message : {Message{Welcome{}}, Message{Update{}}, Message{SnapshotChunk{}}})
     fixture.tell(RoundFixture::peer_of("ada"), message);
-  CHECK(fixture.member("ada").refusals[static_cast<std::size_t>(RefusalReason::Malformed)] == 1003);
+  CHECK(fixture.member("ada").statistics.refused(RefusalReason::Malformed) == 1003);
 }
 
 TEST_CASE("an agent that joins and leaves repeatedly is saved once, and logged rarely",
@@ -350,11 +350,11 @@ TEST_CASE("a repeated request for a snapshot counts as one replica that differed
     CHECK(fixture.last_to<SnapshotChunk>("ada") != nullptr);
   }
   CHECK(notes == 1);
-  CHECK(fixture.member("ada").resyncs == 1);
+  CHECK(fixture.member("ada").statistics.resyncs() == 1);
   fixture.vote("ada");
   fixture.tell(RoundFixture::peer_of("ada"),
                CatchUpRequest{test::kRoundRun, false, RoundId{1}, 1, {}, 0});
-  CHECK(fixture.member("ada").resyncs == 2);
+  CHECK(fixture.member("ada").statistics.resyncs() == 2);
 }
 
 TEST_CASE("a ready agent that sends another hello receives the current round",
@@ -369,7 +369,7 @@ TEST_CASE("a ready agent that sends another hello receives the current round",
   CHECK(fixture.last_to<Welcome>("ada")->round == RoundId{1});
   CHECK(fixture.count<SaveAgent>() == 0);
   // The vote of before stays its vote.
-  CHECK(fixture.member("ada").answered);
+  CHECK(fixture.member("ada").answered());
   fixture.vote("bob");
   CHECK(fixture.reports.back().voters == 2);
 }
@@ -379,8 +379,8 @@ TEST_CASE("an agent that starts over under another name leaves its old one",
   RoundFixture fixture(test::round_job(2));
   fixture.tell("1", RoundFixture::hello_of("ada", true));
   fixture.tell("1", RoundFixture::hello_of("eve", true));
-  CHECK_FALSE(fixture.member("ada").live);
-  CHECK(fixture.member("eve").live);
+  CHECK_FALSE(fixture.member("ada").live());
+  CHECK(fixture.member("eve").live());
   // One board under two names is one voter.
   CHECK_FALSE(fixture.machine().begun());
 }
@@ -413,15 +413,15 @@ TEST_CASE("fetching the initial model does not count as a replica that differed"
   fixture.tell(bob, request);
   REQUIRE(fixture.last<SnapshotChunk>(bob) != nullptr);
   for (const char* name : {"ada", "bob"}) {
-    CHECK(fixture.member(name).resyncs == 0);
-    CHECK(fixture.member(name).refusals[static_cast<std::size_t>(RefusalReason::WrongDigest)] == 0);
+    CHECK(fixture.member(name).statistics.resyncs() == 0);
+    CHECK(fixture.member(name).statistics.refused(RefusalReason::WrongDigest) == 0);
   }
   fixture.tell(ada, fixture.vote_of(signs));
   fixture.tell(bob, fixture.vote_of(signs));
   CHECK(fixture.open() == RoundId{1});
   // From now on it is one.
   fixture.tell(bob, request);
-  CHECK(fixture.member("bob").resyncs == 1);
+  CHECK(fixture.member("bob").statistics.resyncs() == 1);
 }
 
 TEST_CASE("two boards with one name are noted, and a board that returns is not",
@@ -438,7 +438,7 @@ TEST_CASE("two boards with one name are noted, and a board that returns is not",
     INFO("the first one is " << (holder_lives ? "there" : "gone"));
     CHECK(fixture.warned("another agent named ada wants to join") == holder_lives);
     CHECK(Admission::shares_name(fixture.member("ada"), fixture.now) == holder_lives);
-    CHECK((fixture.member("ada").peer == "other") != holder_lives);
+    CHECK((fixture.member("ada").peer() == "other") != holder_lives);
     fixture.now += std::chrono::minutes(6);
     CHECK_FALSE(Admission::shares_name(fixture.member("ada"), fixture.now));
   }
@@ -471,7 +471,7 @@ TEST_CASE("a board that is restarted again and again is one board", "[coordinato
   RoundFixture fixture(test::round_job(2));
   const Duration beat = fixture.job().round.heartbeat;
   for (const char* peer : {"first", "second", "third", "fourth"}) {
-    while (fixture.machine().roster().members().empty() || fixture.member("ada").peer != peer) {
+    while (fixture.machine().roster().members().empty() || fixture.member("ada").peer() != peer) {
       fixture.tell(peer, RoundFixture::hello_of("ada", false));
       fixture.pass(beat / 4);
     }

@@ -24,8 +24,8 @@ TEST_CASE("a round does not wait for an agent that pauses", "[coordinator][round
   REQUIRE(fixture.open() == RoundId{1});
   CHECK(fixture.reports[0].voters == 2);
   CHECK(fixture.reports[0].abstained == 1);
-  CHECK(fixture.member("cid").abstentions == 1);
-  CHECK(fixture.member("cid").last_abstention == "too hot (82 C)");
+  CHECK(fixture.member("cid").statistics.abstentions() == 1);
+  CHECK(fixture.member("cid").statistics.last_abstention() == "too hot (82 C)");
   // The next one waits for its answer, whatever that is.
   fixture.vote("ada");
   fixture.vote("bob");
@@ -62,7 +62,7 @@ TEST_CASE("paused agents that return one by one form the quorum of the open roun
   fixture.vote("ada");
   REQUIRE(fixture.open() == RoundId{1});
   CHECK(fixture.reports[0].voters == 2);
-  CHECK_FALSE(fixture.member("cid").abstaining);
+  CHECK_FALSE(fixture.member("cid").statistics.is_abstaining());
 }
 
 TEST_CASE("an agent that cannot vote uses up no rounds while a paused one may return",
@@ -114,8 +114,8 @@ TEST_CASE("a repeated pause counts as one abstention, with the newest reason",
   CHECK_FALSE(fixture.last_to<Heartbeat>("ada")->vote_received);
   fixture.pause("ada", "too hot (85 C)");
   CHECK(fixture.last_to<Refuse>("ada") == nullptr);
-  CHECK(fixture.member("ada").abstentions == 1);
-  CHECK(fixture.member("ada").last_abstention == "too hot (85 C)");
+  CHECK(fixture.member("ada").statistics.abstentions() == 1);
+  CHECK(fixture.member("ada").statistics.last_abstention() == "too hot (85 C)");
   fixture.vote("ada");
   fixture.beat("ada");
   CHECK(fixture.last_to<Heartbeat>("ada")->vote_received);
@@ -133,13 +133,13 @@ TEST_CASE("a pause does not affect the measured response time", "[coordinator][r
   fixture.join_all({"ada", "bob", "cid"});
   fixture.pass(std::chrono::seconds(2));
   for (const char* name : {"ada", "bob", "cid"}) fixture.vote(name);
-  const double measured = fixture.member("ada").response_s;
+  const double measured = fixture.member("ada").statistics.response_s();
   CHECK(measured == Approx(2));
   fixture.pause("ada");  // at once
-  CHECK(fixture.member("ada").response_s == measured);
+  CHECK(fixture.member("ada").statistics.response_s() == measured);
   fixture.pass(std::chrono::seconds(5));
   fixture.vote("ada");  // after a while, of which a part was no work
-  CHECK(fixture.member("ada").response_s == measured);
+  CHECK(fixture.member("ada").statistics.response_s() == measured);
 }
 
 TEST_CASE("a pause of the whole fleet is logged rarely, not at every deadline",

@@ -128,8 +128,8 @@ TEST_CASE("a vote that cannot count is refused with its reason and leaves the ma
     CHECK_FALSE(refusal->text.empty());
     CHECK(refusal->round == RoundId{3});
     CHECK(fixture.sent.size() == 1);
-    for (std::size_t r = 0; r < fixture.member("bob").refusals.size(); ++r)
-      CHECK(fixture.member("bob").refusals[r] ==
+    for (std::size_t r = 0; r < fixture.member("bob").statistics.refusals().size(); ++r)
+      CHECK(fixture.member("bob").statistics.refusals()[r] ==
             (r == static_cast<std::size_t>(bad.reason) ? 1U : 0U));
 
     // Its sender may still vote as it should: a refusal is no vote.
@@ -143,7 +143,7 @@ TEST_CASE("a vote that cannot count is refused with its reason and leaves the ma
     CHECK(is_majority(*fixture.saved.back(), votes));
     CHECK(fixture.reports.back().voters == 3);
     CHECK(fixture.reports.back().refused == 1);
-    CHECK(fixture.member("bob").votes == 4);
+    CHECK(fixture.member("bob").statistics.votes() == 4);
   }
 }
 
@@ -168,7 +168,7 @@ TEST_CASE("a repeated vote is refused, also from a new connection of the same ag
   fixture.tell("second peer", fixture.vote_of(other));
   REQUIRE(fixture.last<Refuse>("second peer") != nullptr);
   CHECK(fixture.last<Refuse>("second peer")->reason == RefusalReason::RepeatedVote);
-  CHECK(fixture.member("ada").refusals[static_cast<std::size_t>(RefusalReason::RepeatedVote)] == 3);
+  CHECK(fixture.member("ada").statistics.refused(RefusalReason::RepeatedVote) == 3);
 
   const SignVector b = random_signs(kRoundDimension, 3), c = random_signs(kRoundDimension, 4);
   fixture.vote("bob", b);
@@ -227,9 +227,9 @@ TEST_CASE("an abstention is counted and shown, without its signs", "[coordinator
   CHECK(is_majority(*fixture.saved[0], {{a, {}}, {c, {}}}));
   CHECK(fixture.reports[0].voters == 2);
   CHECK(fixture.reports[0].abstained == 1);
-  CHECK(fixture.member("bob").abstentions == 1);
-  CHECK(fixture.member("bob").last_abstention == "loss is NaN");
-  CHECK(fixture.member("bob").votes == 0);
+  CHECK(fixture.member("bob").statistics.abstentions() == 1);
+  CHECK(fixture.member("bob").statistics.last_abstention() == "loss is NaN");
+  CHECK(fixture.member("bob").statistics.votes() == 0);
 }
 
 TEST_CASE("a coordinate that an agent abstains from is decided by the others",
@@ -381,7 +381,7 @@ TEST_CASE("mismatch is the smoothed share of coordinates where an agent lost the
     }
     fixture.pass(Duration{});  // it is counted after the update is out
     for (const auto& name : kVoters)
-      CHECK(fixture.member(name).mismatch == Approx(expected[name]).epsilon(1e-12));
+      CHECK(fixture.member(name).statistics.mismatch() == Approx(expected[name]).epsilon(1e-12));
   }
 }
 
