@@ -219,7 +219,7 @@ void Simulation::check_agent(std::size_t index) {
   // Lost rounds may be mixed with new ones until the agent is told, and a given model is missing
   // before the first snapshot.
   const bool may_differ = !referee_->tells_apart() || !job_.start.empty();
-  if (may_differ && node.session->replica_is_bad()) return;
+  if (may_differ && node.session->replica_is_wrong()) return;
   referee_->saw(node.name, *node.session->replica());
 }
 

@@ -1,6 +1,6 @@
-// A *session* is an agent's part in one run. It keeps a *replica* of the parameters, votes once in
-// each round, and applies each update. After a gap, it *catches up* with the missed updates or a
-// snapshot. The daemon gives it events, and performs the actions that it returns.
+// A *session* is an agent's part in one run. It joins, loads its data, and votes once in each
+// round at its *replica* of the parameters, which ReplicaSync keeps in step with the coordinator.
+// The daemon gives it events, and performs the actions that it returns.
 #pragma once
 
 #include <cstddef>
@@ -10,23 +10,20 @@
 #include <string>
 #include <vector>
 
-#include "agent/session/broadcast_watch.hpp"
-#include "agent/session/catch_up.hpp"
 #include "agent/session/declined_job.hpp"
 #include "agent/session/events.hpp"
 #include "agent/session/file_download.hpp"
 #include "agent/session/holdout_evaluation.hpp"
 #include "agent/session/joining.hpp"
 #include "agent/session/link_pace.hpp"
+#include "agent/session/replica_sync.hpp"
 #include "agent/session/session_end.hpp"
 #include "agent/session/tensor_exchange.hpp"
 #include "core/base/time.hpp"
-#include "core/wire/piece_size.hpp"
 
 namespace signet {
 
-/// The agent's side of the protocol: joining, loading data, voting, applying updates, catching up
-/// and leaving.
+/// The agent's side of the protocol: joining, loading data, voting and leaving.
 ///
 /// A state machine without I/O, clock or threads. The same events give the same actions; random
 /// waits come from a seeded stream. The replica changes only inside step(), and never between Train
@@ -44,22 +41,23 @@ class AgentSession {
   Instant deadline() const;
 
   /// The run that the agent takes part in; 0 before it has begun.
-  RunId run() const { return run_; }
+  RunId run() const { return sync_.run(); }
   /// None before the welcome.
   const std::optional<Job>& job() const { return job_; }
   /// Set after the first welcome to a run.
-  const std::optional<Replica>& replica() const { return replica_; }
-  /// The replica has a wrong digest. It must not be used; a snapshot will replace it.
-  bool replica_is_bad() const { return replica_bad_; }
+  const std::optional<Replica>& replica() const { return sync_.replica(); }
+  SyncState sync_state() const { return sync_.state(); }
+  /// Such a replica must not be used; a snapshot will replace it.
+  bool replica_is_wrong() const { return sync_.is_wrong(); }
   const TensorExchange& exchange() const { return exchange_; }
   /// The newest model that may be stored; its replica is null if there is none.
   TensorExchange::Model model() const {
-    return exchange_.model(replica_ && !replica_bad_ ? &*replica_ : nullptr);
+    return exchange_.model(replica() && !replica_is_wrong() ? &*replica() : nullptr);
   }
   /// Successive rounds without a finite gradient.
   std::uint64_t rounds_not_finite() const { return not_finite_; }
   std::uint64_t votes() const { return votes_; }
-  std::uint64_t resyncs() const { return resyncs_; }
+  std::uint64_t resyncs() const { return sync_.resyncs(); }
   bool ended() const { return end_.ended(); }
   /// Why the board has declined the last job; none if it has taken part in a run since.
   const std::optional<Exit>& declined() const { return declined_.why(); }
@@ -95,14 +93,15 @@ class AgentSession {
 
   void on_message(Instant now, const Welcome& welcome);
   void on_message(Instant now, const Refuse& refuse);
-  void on_message(Instant now, const Update& update);
   void on_message(Instant now, const SnapshotChunk& chunk);
   void on_message(Instant now, const FileChunk& chunk);
   void on_message(Instant now, const Heartbeat& heartbeat);
-  void on_message(Instant now, const Goodbye& goodbye);
   void on_message(Instant now, const Tensors& merged);
   template <typename T>  // messages that only an agent sends
   void on_message(Instant now, const T& message);
+  // These may also be broadcast.
+  void on_update(Instant now, const Update& update, bool is_broadcast);
+  void on_goodbye(Instant now, const Goodbye& goodbye, bool is_broadcast);
 
   Instant silent_at() const;
   void leave_phase();
@@ -121,6 +120,7 @@ class AgentSession {
   void begin(Instant now, const Welcome& welcome);
   void advance(Instant now);
   void apply_pending(Instant now);
+  void follow_update(Instant now, PendingUpdates::Pending update);
   void pass_on_normalisation();
   void train_or_vote(Instant now);
   void fill_vote(const Contribution& c, Vote& vote);
@@ -140,24 +140,16 @@ class AgentSession {
     return end_.run_is_over() && (holdout_.is_open() || exchange_.is_open());
   }
   void end_if_final(Instant now);
-  void request_catch_up(Instant now, bool anew);
-  RoundId end_of_request() const;
-  bool answered_in_full() const;
-  void postpone_request(Instant now);
-  void transfer_arrived(Instant now, std::size_t bytes);
-  bool was_requested(const Update& update) const;
-  void broadcast_arrived(Instant now, const Update& update);
-  void round_closed(Instant now, RoundId open);
-  void wait_for_broadcast(Instant now);
-  Duration heartbeat_wait() const;
-  std::size_t update_bytes() const { return sign_bytes(replica_->signs_count()); }
   void end_when_final(Instant now);
 
   SessionOutbox out_;
   Joining joining_;
   HoldoutEvaluation holdout_{out_};
   SessionEnd end_{out_};
+  LinkPace pace_;
+  ReplicaSync sync_{out_, pace_};
   Instant last_heard_, next_heartbeat_ = kNever;
+  unsigned slow_silences_ = 0;  // since a download has begun; see silent_at()
 
   // Job and data:
   Loading loading_ = Loading::Nothing;
@@ -176,17 +168,12 @@ class AgentSession {
   std::vector<float> initial_;
 
   // Run:
-  RunId run_;
   Normalisation normalisation_;
   bool normalised_ = false;  // the learner has normalisation_
   bool given_start_ = false;
-  std::optional<Replica> replica_;
   LoadData::LastModel last_model_;  // from forget_replica() to load_data()
   bool begun_ = false;              // a welcome has confirmed that the run has begun
-  bool replica_bad_ = false;        // the digest was wrong: only a snapshot helps
-  RoundId open_round_;
-  PendingUpdates pending_;
-  VoteTerms terms_;  // the last ones that the coordinator has said
+  VoteTerms terms_;                 // the last ones that the coordinator has said
   AgentId agent_;
   bool training_ = false;
   /// The answer to a round: a vote, or an abstention.
@@ -220,26 +207,7 @@ class AgentSession {
 
   TensorExchange exchange_;
 
-  // Arrival of messages:
-  LinkPace pace_;
-  BroadcastWatch broadcast_;
-  bool by_broadcast_ = false;      // the current message was broadcast
-  std::uint16_t update_port_ = 0;  // 0: updates use the connection of all other messages
-
-  // Catching up:
-  struct CatchUp {
-    bool active = false;
-    std::optional<SnapshotAssembly> assembly;
-    RoundId requested_from, requested_end;  // range of updates; the end is 0 if all were requested
-    Instant repeat_at = kNever;
-    Duration repeat_wait{};
-    Instant progress_at{};  // time of the request, or of the last part of its answer
-  };
-  CatchUp catch_up_;
-  PieceSize piece_;             // of a snapshot
-  unsigned slow_silences_ = 0;  // since the download has begun; see silent_at()
-
-  std::uint64_t votes_ = 0, resyncs_ = 0;
+  std::uint64_t votes_ = 0;
 };
 
 }  // namespace signet

@@ -47,7 +47,7 @@ void AgentSession::on_message(Instant now, const Tensors& merged) {
 /// True if the final parameters still have to be evaluated before the session ends.
 bool AgentSession::measures_final(Instant now) {
   if (!evaluates() || pauses_evaluation() ||
-      !holdout_.begin_final(now, *job_, run_, *replica_, !summary_.only_recall))
+      !holdout_.begin_final(now, *job_, run(), *replica(), !summary_.only_recall))
     return false;
   measure_on();
   return true;
@@ -56,8 +56,8 @@ bool AgentSession::measures_final(Instant now) {
 /// Ends the session after the last evaluation. The coordinator may have ended already and cannot
 /// trigger this.
 void AgentSession::end_if_final(Instant now) {
-  if (end_.run_is_over() && replica_ && !replica_bad_ &&
-      replica_->next_round() == end_.final_round())
+  if (end_.run_is_over() && replica() && !sync_.is_wrong() &&
+      replica()->next_round() == end_.final_round())
     end_when_final(now);
 }
 

@@ -16,10 +16,10 @@ namespace signet {
 
 void AgentSession::send_hello(Instant now) {
   Hello hello;
-  if (replica_) {
-    hello.run = run_;
-    hello.next_round = replica_->next_round();
-    hello.digest = replica_->digest();
+  if (replica()) {
+    hello.run = run();
+    hello.next_round = replica()->next_round();
+    hello.digest = replica()->digest();
   }
   // Not before a welcome, because only that shows that the data were loaded for the current job.
   if (joining_.joined() && loading_ == Loading::Done && loaded_for_ == offered_) {
@@ -49,7 +49,7 @@ void AgentSession::rejoin_after_silence(Instant now) {
                   " bytes to the coordinator timed out " + std::to_string(unconfirmed_.silences) +
                   " times in a row; if the link is slow, raise round.silence_s in the job");
   }
-  if (catch_up_.active || download_.active()) ++slow_silences_;
+  if (sync_.is_fetching() || download_.active()) ++slow_silences_;
   rejoin(now, "the coordinator is silent");
 }
 
@@ -57,7 +57,7 @@ void AgentSession::rejoin_after_silence(Instant now) {
 /// Each silence during a download therefore doubles the limit.
 Instant AgentSession::silent_at() const {
   constexpr unsigned kDoublingsMax = 4;
-  const bool fetches = catch_up_.active || download_.active();
+  const bool fetches = sync_.is_fetching() || download_.active();
   return last_heard_ +
          job_->round.silence * (1U << (fetches ? std::min(slow_silences_, kDoublingsMax) : 0));
 }
@@ -66,11 +66,7 @@ Instant AgentSession::silent_at() const {
 void AgentSession::leave_phase() {
   joining_.leave();
   begun_ = false;
-  // The coordinator may have lost these rounds. It continues only a snapshot that it still has.
-  auto assembly = std::exchange(catch_up_, {}).assembly;
-  if (assembly && !assembly->complete()) catch_up_.assembly = std::move(assembly);
-  piece_.interrupted();
-  broadcast_.restart();
+  sync_.interrupt();
   exchange_.cancel();
 }
 
@@ -144,10 +140,10 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
       forget_replica();
       load_data();
     }
-    const std::string run = has_open_sizes(*job_)
-                                ? "measuring the data for"
-                                : "welcome to run " + to_hex(welcome.run.value) + ",";
-    out_.note(NoteLevel::Info, run + " job '" + job_->name + "'" +
+    const std::string purpose = has_open_sizes(*job_)
+                                    ? "measuring the data for"
+                                    : "welcome to run " + to_hex(welcome.run.value) + ",";
+    out_.note(NoteLevel::Info, purpose + " job '" + job_->name + "'" +
                                    (renamed ? ", as '" + joining_.name() + "'" : ""));
   }
   // Each run gets the present sizes, classes and statistics of the data, and a new learner. A
@@ -168,7 +164,7 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
 }
 
 void AgentSession::give_up(Instant now, Ending ending, const Error& error) {
-  if (!serving_) return end_.fail(run_, ending, error);
+  if (!serving_) return end_.fail(run(), ending, error);
   decline(now, {ending, error.message}, end_.public_text(error));
 }
 
@@ -202,13 +198,11 @@ void AgentSession::wait_for_run(Instant now) {
 
 void AgentSession::forget_replica() {
   trained_until_.reset();
-  if (const auto [replica, tensors] = model(); replica != nullptr)
-    last_model_ = {std::make_shared<const Replica>(*replica), tensors};
-  replica_.reset();
+  if (const auto [last, tensors] = model(); last != nullptr)
+    last_model_ = {std::make_shared<const Replica>(*last), tensors};
+  sync_.forget();
   begun_ = false;
-  catch_up_ = {};
   vote_ = {};
-  pending_.clear();
   holdout_.cancel();
   exchange_ = {};
 }
@@ -251,24 +245,18 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
   if (!fits) return give_up(now, Ending::BadData, fits.error());
   if (auto known = check_classes(welcome.normalisation.classes); !known)
     return give_up(now, Ending::Refused, known.error());
-  if (run_ != welcome.run) {
-    run_ = welcome.run;
-    replica_bad_ = false;
-  }
+  sync_.use_run(welcome.run);
   declined_.forget();
   if (auto joined = exchange_.join(welcome, *job_, out_.actions()); !joined)
     return end_.exit(Ending::BadJob, joined.error().message);
   if (!begun_) {  // a restarted coordinator may continue the run, and will report its end again
     end_.forget_announcement();
   }
-  // A second welcome may be older than updates that have arrived since.
-  open_round_ = begun_ ? std::max(open_round_, welcome.round) : welcome.round;
-  if (!begun_ || welcome.round >= open_round_) terms_ = welcome.terms;
+  sync_.on_welcome(welcome, begun_);
+  if (!begun_ || welcome.round >= sync_.open_round()) terms_ = welcome.terms;
   agent_ = welcome.agent;
   given_start_ = welcome.digest != 0;
   begun_ = true;
-  update_port_ = welcome.update_port;
-  out_.add(Subscribe{welcome.update_port});
   Normalisation normalisation = own_figures_
                                     ? own_normalisation(*own_figures_, welcome.normalisation)
                                     : welcome.normalisation;
@@ -276,16 +264,10 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
     normalisation_ = std::move(normalisation);
     normalised_ = false;
   }
-  if (!replica_) {
-    // If the run began with a given model, the agent needs a snapshot, unless it holds that model.
-    const bool holds = given_start_ && welcome.digest == digest(std::span<const float>(initial_));
-    replica_.emplace(std::exchange(initial_, {}), holds ? welcome.round : RoundId{0},
-                     frozen_part(job_->model));
-    if (given_start_ && !holds) replica_bad_ = true;
-  }
+  if (!replica()) sync_.start(std::exchange(initial_, {}), frozen_part(job_->model), welcome);
   if (joining_.take_echo()) return;
-  broadcast_.settle();     // reports from before this welcome are obsolete
-  vote_.sent = Instant{};  // the coordinator may have lost the vote: send it again
+  sync_.stop_awaiting_update();  // reports from before this welcome are obsolete
+  vote_.sent = Instant{};        // the coordinator may have lost the vote: send it again
   advance(now);
 }
 
@@ -308,12 +290,8 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
       }
       return;
     case RefusalReason::EarlyVote: return rejoin(now, said);
-    case RefusalReason::LateVote: round_closed(now, refuse.round); return advance(now);
-    case RefusalReason::WrongDigest:
-      replica_bad_ = true;
-      ++resyncs_;
-      out_.note(NoteLevel::Warning, said + "; fetching the coordinator's model");
-      return advance(now);
+    case RefusalReason::LateVote: sync_.on_open_round(now, refuse.round); return advance(now);
+    case RefusalReason::WrongDigest: sync_.mark_wrong(said); return advance(now);
     case RefusalReason::Malformed:
       if (!joining_.joined()) return end_.exit(Ending::Refused, said);
       out_.note(NoteLevel::Warning, said);
@@ -374,7 +352,7 @@ void AgentSession::on(Instant now, const DataFailed& event) {
 }
 
 void AgentSession::on(Instant /*now*/, const TrainerFailed& event) {
-  end_.fail(run_, event.problem);
+  end_.fail(run(), event.problem);
 }
 
 void AgentSession::on(Instant now, const KeyDenied& /*event*/) {

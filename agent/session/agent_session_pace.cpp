@@ -46,9 +46,9 @@ void AgentSession::reconsider(Instant now) {
 
 void AgentSession::abstain_for_now(Instant now, RoundId round) {
   Vote vote;
-  vote.run = run_;
+  vote.run = run();
   vote.round = round;
-  vote.digest = replica_->digest();
+  vote.digest = replica()->digest();
   vote.abstention = Abstention::Paused;
   vote.reason = trainer_problem_ ? public_trainer_problem(*trainer_problem_) : why_at_rest();
   vote_.frames = std::make_shared<const std::vector<Bytes>>(encode(vote));

@@ -31,6 +31,7 @@ class PendingUpdates {
 
   /// Fails with Mismatch if there are not `signs_count` signs.
   Status keep(const Update& update, std::size_t signs_count);
+  bool has(RoundId round) const { return updates_.contains(round); }
   /// Removes and returns the update of `round`, if there is one.
   std::optional<Pending> take(RoundId round);
   void drop_before(RoundId round);

@@ -106,14 +106,14 @@ signet_mutant(ties-not-told "an update leaves its ties out"
   coordinator/round/catch_up_server.cpp
 [[update.ties.empty() ? ByteView{} : update.ties.bytes()]] [[ByteView{}]])
 signet_mutant(applied-twice "an agent takes a step twice"
-  agent/session/agent_session.cpp
+  agent/session/replica_sync.cpp
 [[replica_->apply(update->rate, update->signs, update->ties);]]
 [[replica_->apply(update->rate, update->signs, update->ties);
-      if (update->rate > 0) replica_->apply(update->rate, update->signs, update->ties);]])
+  if (update->rate > 0) replica_->apply(update->rate, update->signs, update->ties);]])
 signet_mutant(update-unchecked "an agent applies an update to other parameters than it was made at"
-  agent/session/agent_session.cpp
-[[if (replica_->digest() == update->digest) {]]
-[[if (replica_->digest() == update->digest || update->rate > 0) {]])
+  agent/session/replica_sync.cpp
+[[if (update->digest != replica_->digest()) {]]
+[[if (update->digest != replica_->digest() && update->rate <= 0) {]])
 
 # --- invariant 3: one vote per agent and round, at x_k -----------------------------------------
 
@@ -177,7 +177,7 @@ signet_mutant(stranger-stays "an agent does not join again when the coordinator 
   agent/session/agent_session_joining.cpp
 [[      if (joining_.joined() || joining_.is_idle()) {
         // The coordinator came back]]
-[[      if (joining_.joined() && begun_ && replica_bad_) {
+[[      if (joining_.joined() && begun_ && sync_.is_wrong()) {
         // The coordinator came back]])
 signet_mutant(catch-up-skips "catching up leaves out the first round that is missing"
   coordinator/round/catch_up_server.cpp
@@ -187,14 +187,14 @@ signet_mutant(silence-unseen "agents that fall silent stay"
 [[now - by_silence_.begin()->first >= silence_) {]] [[now - by_silence_.begin()->first >= 20 * silence_) {]])
 signet_mutant(leaves-early "an agent leaves before it has the last round"
   agent/session/agent_session.cpp
-[[if (training_ && replica_->next_round() == open_round_ && !replica_bad_)]] [[if (training_)]])
+[[if (training_ && sync_.is_in_step())]] [[if (training_)]])
 signet_mutant(leaves-at-old-snapshot "an agent leaves at a snapshot that comes again"
-  agent/session/agent_session.cpp
-[[end_.run_is_over() ? end_.final_round() : replica_->next_round()]] [[replica_->next_round()]]
+  agent/session/replica_sync.cpp
+[[final_round.value_or(next)]] [[next]]
   session)  # too few simulated fleets meet this order of events
 
 signet_mutant(catch-up-repeats-later "an agent waits a millisecond longer before it repeats a request"
-  agent/session/agent_session.cpp
+  agent/session/replica_sync.cpp
 [[kAskFirst = std::chrono::milliseconds(500);]] [[kAskFirst = std::chrono::milliseconds(501);]] beside)
 
 # --- votes with a carry: counting and restarts -------------------------------------------------

@@ -97,7 +97,7 @@ TEST_CASE("a replica that is wrong at the end is mended first", "[agent][session
   SessionFixture fixture;
   fixture.join_and_vote(3);
   fixture.update_of(fixture.other, 3, 1);
-  REQUIRE(fixture.session().replica_is_bad());
+  REQUIRE(fixture.session().replica_is_wrong());
   fixture.goodbye(GoodbyeReason::Finished, 4);
   CHECK_FALSE(fixture.exit.has_value());
   fixture.snapshot(fixture.other, 4);

@@ -248,7 +248,7 @@ TEST_CASE("a replica that does not match an update is replaced by a snapshot", "
   fixture.join_and_vote(4);
   fixture.update_of(fixture.other, 4, /*digest_flip=*/1);
   CHECK(fixture.session().resyncs() == 1);
-  CHECK(fixture.session().replica_is_bad());
+  CHECK(fixture.session().replica_is_wrong());
   CHECK(fixture.warned("differs at round 4"));
   const auto* request = fixture.last_sent<CatchUpRequest>();
   REQUIRE(request != nullptr);
@@ -258,7 +258,7 @@ TEST_CASE("a replica that does not match an update is replaced by a snapshot", "
   fixture.snapshot(fixture.other, 5);
   CHECK(fixture.round() == 6);  // the update that came meanwhile was kept
   CHECK(fixture.in_step());
-  CHECK_FALSE(fixture.session().replica_is_bad());
+  CHECK_FALSE(fixture.session().replica_is_wrong());
   fixture.trained();
   CHECK(fixture.votes.back().round == RoundId{6});
   CHECK(fixture.session().resyncs() == 1);
