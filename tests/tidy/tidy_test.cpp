@@ -2,6 +2,7 @@
 #include <fstream>
 #include <iterator>
 #include <set>
+#include <sstream>
 #include <string>
 
 #include "tests/support/catch.hpp"
@@ -85,6 +86,17 @@ TEST_CASE("the tables of modules in core/README.md list those of the tree", "[ti
 TEST_CASE("architecture.md names the folders that may include core/platform", "[tidy][docs]") {
   CHECK(names_after("`", part_of_page("docs/architecture.md",
                                       "may include `core/platform`:", ".")) == users_of_platform());
+}
+
+TEST_CASE("architecture.md has the agent's states", "[tidy][docs]") {
+  std::istringstream lines(
+      part_of_page("agent/session/replica_sync.hpp", "enum class SyncState {\n", "};"));
+  std::set<std::string> states;
+  for (std::string line; std::getline(lines, line);)
+    states.insert(line.substr(2, line.find(',') - 2));
+  CHECK(states.contains("InStep"));
+  CHECK(names_after("\n| `", part_of_page("docs/architecture.md", "### The agent's states",
+                                          "\n## ")) == states);
 }
 
 TEST_CASE("the tree keeps the rules of the house", "[tidy][slow]") {
