@@ -1,5 +1,6 @@
 """The commands of docs/first-model.md with three boards, for CSV logs and for the messages of docs/recording.md."""
 
+import csv
 import json
 import math
 import os
@@ -8,7 +9,9 @@ import re
 import shutil
 import signal
 import sys
+from collections.abc import Mapping
 from datetime import datetime, timedelta, timezone
+from statistics import fmean
 
 from broker_scene import ROOT, BrokerScene, Daemon, free_ports, main
 from waiting import wait_for
@@ -21,8 +24,17 @@ def commands(name: str, page: str = "first-model.md") -> str:
     return str(block)
 
 
+def usual_watts(time: datetime) -> float:
+    return 500 - 400 * math.cos(2 * math.pi * time.hour / 24)
+
+
+def forecasts_in(output: str) -> list[list[str]]:
+    """Each complete line, without its file: line, time, forecast_time, value, perhaps its bounds, and its source."""
+    return [line.split(",") for line in re.findall(r"(?:^|,)(\d+,20\d\d-.*)\n", output, re.M)]
+
+
 def message(time: datetime, rng: random.Random) -> str:
-    watts = 500 - 400 * math.cos(2 * math.pi * time.hour / 24) + rng.gauss(0, 60)
+    watts = usual_watts(time) + rng.gauss(0, 60)
     return json.dumps({"time": time.isoformat(), "topic": "meter",
                        "payload": {"ENERGY": {"Power": round(watts), "Voltage": rng.randint(228, 232)}}},
                       separators=(",", ":")) + "\n"
@@ -63,9 +75,20 @@ class FirstModel(BrokerScene):
         service = self.terminal(commands("predict"), "office")
         self.wait_for_words(service, "waiting for new samples")
         self.shell(append, "office")
-        self.wait_for(lambda: len(re.findall(r",(?:model|blend)\n", service.text())) == 24)
-        self.assertGreater(service.text().count(",model\n"), 12)
+        self.wait_for(lambda: len(forecasts_in(service.text())) == 24)
+        # A step is blended if the trivial answer came close to the model in the past week.
+        self.assertLessEqual({cells[-1] for cells in forecasts_in(service.text())}, {"model", "blend"})
         return service
+
+    def check_errors(self, forecasts: list[list[str]], log: Mapping[datetime, float],
+                     truth: Mapping[datetime, float]) -> None:
+        """The forecasts clearly beat the last value of the log, and that of yesterday and of last week."""
+        steps = [(datetime.fromisoformat(time), datetime.fromisoformat(later), float(value))
+                 for _, time, later, value, *_ in forecasts if datetime.fromisoformat(later) in truth]
+        error = fmean(abs(value - truth[later]) for _, later, value in steps)
+        trivial = [fmean(abs(log[time] - truth[later]) for time, later, _ in steps)]
+        trivial += [fmean(abs(log[later - timedelta(days)] - truth[later]) for _, later, _ in steps) for days in (1, 7)]
+        self.assertLess(error, 0.8 * min(trivial))
 
     def test_csv_logs_become_a_forecast_that_is_retrained(self) -> None:
         self.run_command(sys.executable, str(ROOT / "examples/forecast/make_data.py"))
@@ -76,6 +99,11 @@ class FirstModel(BrokerScene):
         self.assertEqual(len(self.shell(commands("last"), "office").splitlines()), 1 + 24)
         service = self.predict_after(commands("append"))
         self.assertIn("2024-07-19T00:00:00,2024-07-20T00:00:00,", service.text())
+        self.assertEqual(forecasts_in(service.text()), forecasts_in(self.shell(commands("last"), "office")))
+        whole = self.shell("cat boards/office.csv <(tail -n +2 today.csv) | tee whole.csv").splitlines()
+        log = {datetime.fromisoformat(row["time"]): float(row["kw"]) for row in csv.DictReader(whole)}
+        later = forecasts_in(self.shell("signet-agent predict office/office.kw-forecast.safetensors whole.csv"))
+        self.check_errors([cells for cells in later if cells[1] >= "2024-07-19"], log, log)
 
         self.shell("sed -i 's/^stop.rounds = .*/stop.rounds = 500/' job.toml")
         nightly = self.shell(commands("cron")).removeprefix("0 3 * * * ")
@@ -104,6 +132,11 @@ class FirstModel(BrokerScene):
         line = message(times[-1] + timedelta(minutes=20), rng)
         service = self.predict_after(f"printf %s '{line}' >>readings/2025-03-01.jsonl")
         self.assertIn("2025-03-14T23:00:00Z,2025-03-15T23:00:00Z,", service.text())
+        readings = [json.loads(line)["payload"]["ENERGY"]["Power"]
+                    for line in (self.folder / "boards/office/2025-03-01.jsonl").read_text().splitlines()]
+        log = {times[first]: fmean(readings[first:first + 3]) for first in range(0, len(times), 3)}
+        next_day = [max(log) + timedelta(hours=hours) for hours in range(1, 25)]
+        self.check_errors(forecasts_in(service.text()), log, {time: usual_watts(time) for time in next_day})
 
 
 if __name__ == "__main__":
