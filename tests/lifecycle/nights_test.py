@@ -4,8 +4,8 @@
 Each seed draws its own mix of troubles, which last and overlap. Five rules must hold:
 
 1. No board loses a fault that it knew, unless the owner was told or has accepted it.
-2. Each wait ends.
-3. The named cause is the true one.
+2. Each wait ends, except those that docs/rules.md#a-board-was-absent lets last.
+3. The named cause is the true one. A run that has failed or was interrupted may name none.
 4. A job that needs attention has a remedy, whose command works.
 5. After the troubles end, the job is healthy within three nights.
 

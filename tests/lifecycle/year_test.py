@@ -5,6 +5,16 @@ Each model must be as good as a new one of all boards' rows, unless the health l
 what it has learned. Seeds 0 to 8 play each kind of job as `init` writes it,
 9 to 17 as version 0.4 wrote it, and so on.
 
+A quiet week must have a good run and a healthy job. The limits in year_score.py come from the differences between two
+new models, which --scatter prints. Knowledge without a class name need only outlast an absence. --without-comparison
+forces every model on the boards, which must make the test fail.
+
+The limits that the manual states are left out, alike for all seeds:
+
+- A board with a wrong unit or a new SD card is not judged until its log is sound again.
+- In a job of 0.4, a model is not judged if its run has reported that a board missed many rounds.
+- The model of a week with liars need not be as good as a new one.
+
     tests/lifecycle/year_test.py build/dev                          the short form, and that it can fail
     tests/lifecycle/year_test.py build/dev --seeds 1-20 --weeks 52  a year for each seed"""
 
