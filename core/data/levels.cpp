@@ -7,6 +7,8 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/cause.hpp"
+#include "core/base/check.hpp"
 #include "core/base/error.hpp"
 #include "core/base/median.hpp"
 #include "core/base/random.hpp"
@@ -82,11 +84,11 @@ std::vector<std::size_t> normal_samples(const Dataset& data, const DataSpec& spe
 std::vector<std::size_t> thinned(std::vector<std::size_t> samples, std::size_t most) {
   if (samples.size() <= most) return samples;
   const std::size_t block = std::clamp<std::size_t>(most / 100, 1, kBlockSamples);
-  const std::size_t blocks = most / block, span = samples.size() / blocks;
+  const std::uint64_t blocks = samples.size() / block, taken = most / block;
   std::vector<std::size_t> some;
-  for (std::size_t b = 0; b < blocks; ++b) {
-    const auto first = static_cast<std::size_t>(std::uint64_t{samples.size()} * b / blocks +
-                                                mix(b, 1) % (span - block + 1));
+  for (std::uint64_t part = 0; part < taken; ++part) {
+    const std::uint64_t from = blocks * part / taken, to = blocks * (part + 1) / taken;
+    const auto first = static_cast<std::size_t>(from + mix(part, 1) % (to - from)) * block;
     for (std::size_t i = first; i < first + block; ++i) some.push_back(samples[i]);
   }
   return some;

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <functional>
 
+#include "core/base/cause.hpp"
 #include "core/base/random.hpp"
 #include "core/data/dataset.hpp"
 #include "tests/support/catch.hpp"
