@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "coordinator/round/round_machine.hpp"
+#include "core/job/open_sizes.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
@@ -234,6 +235,13 @@ void Lifecycle::fail(Error error) {
   for (const std::string& board : sizing_ ? sizing_->awaited().own() : std::set<std::string>())
     failure.boards[board] =
         is_present(board) ? Attendance() : attendance_of(sizing_->awaited(), board);
+  if (sizing_ && sizing_->result()) {
+    const std::set<std::string> classes = sizing_->classes();
+    const JobRecord* job = deployments_.job(task_->job);
+    failure.awaits_faults =
+        (job == nullptr || job->good_run == 0) &&
+        has_only_normal_class(sizing_->job(), std::vector(classes.begin(), classes.end()));
+  }
   add(std::move(failure));
   add(ReleaseRun{});
   close(true, "");
