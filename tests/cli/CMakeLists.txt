@@ -21,6 +21,8 @@ if(NOT CMAKE_CROSSCOMPILING)
     SLOW REAL_TIME NEEDS signet_installed signet_library)
   signet_add_cli_tests(LONG examples)
   signet_add_cli_tests("LONG;REAL_TIME" privacy)
+  signet_add_script("cli: periods" periods_test.py $<TARGET_FILE_DIR:signet> $<TARGET_FILE:signet-agent>
+    SLOW REAL_TIME TIMEOUT 600)
   signet_add_script("cli: anomalies" anomalies_test.py $<TARGET_FILE_DIR:signet>
     $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file> SLOW REAL_TIME TIMEOUT 600)
 endif()

@@ -40,6 +40,18 @@ def rows(seed: int, faults: Container[int] = CLOG, count: int = 7200,
              f"{draw.gauss(5 if i in faults else 3, 0.1):.2f}"] for i in range(count)]
 
 
+def message(time: str, flow: str, bar: str) -> str:
+    """A line of the recorder."""
+    return json.dumps({"time": time.replace(" ", "T") + ".250+01:00", "topic": "pump",
+                       "payload": {"flow": float(flow), "bar": float(bar)}}) + "\n"
+
+
+def states(lines: list[list[str]]) -> list[list[str]]:
+    """As Home Assistant exports them."""
+    return [["sensor." + name, row[column], row[0].replace(" ", "T") + ".000Z"]
+            for column, name in ((1, "flow"), (2, "bar")) for row in lines]
+
+
 class Board(Workbench):
     def setUp(self) -> None:
         super().setUp()
@@ -143,13 +155,9 @@ class Label(Board):
         self.write_table("words/log.csv", ["mode", "time", "flow", "bar"], (["auto", *row] for row in rows(1)))
         self.write_table("words/log.csv.1", ["time", "old"], [["2026-02-01 10:00", 1], ["2026-02-01 10:01", 2]])
         for day in range(5):
-            self.write(f"records/2026-03-0{day + 1}.jsonl", "".join(
-                json.dumps({"time": time.replace(" ", "T") + ".250+01:00", "topic": "pump",
-                            "payload": {"flow": float(flow), "bar": float(bar)}}) + "\n"
-                for time, flow, bar in rows(1)[1440 * day:1440 * (day + 1)]))
-        self.write_table("history.csv", ["entity_id", "state", "last_changed"],
-                         (["sensor." + name, row[column], row[0].replace(" ", "T") + ".000Z"]
-                          for column, name in ((1, "flow"), (2, "bar")) for row in rows(1)))
+            self.write(f"records/2026-03-0{day + 1}.jsonl",
+                       "".join(message(*row) for row in rows(1)[1440 * day:1440 * (day + 1)]))
+        self.write_table("history.csv", ["entity_id", "state", "last_changed"], states(rows(1)))
         for path, table, zone in (("us/log.csv", "us/log.labels", ""), ("words/log*", "words/periods.labels", ""),
                                   ("records", "records/periods.labels", ""), ("history.csv", "history.labels", "Z")):
             said = self.label("--data", path, FROM + zone, TO + zone, "clog").stdout
@@ -228,6 +236,23 @@ class Training(Board):
                 parameters.append(content[8 + int.from_bytes(content[:8], "little"):])
             self.assertEqual(parameters[0], parameters[1], keys)
 
+    def test_init_and_simulate_read_long_tables_and_groups(self) -> None:
+        for board, lines in ("a", rows(1)), ("b", rows(2, ())):
+            self.write(f"records/{board}/2026-03.jsonl", "".join(message(*row) for row in lines))
+            self.write_table(f"history/{board}.csv", ["entity_id", "state", "last_changed"], states(lines))
+            self.write_table(f"halls/{board}.csv", ["device", "time", "flow", "bar"],
+                             (row for x, y in zip(lines, rows(3, ())) for row in (["x", *x], ["y", *y])))
+        for folder, table, text in (("records", "a/periods.labels", TABLE),
+                                    ("history", "a.labels", f"from,to,label\n{FROM}Z,{TO}Z,clog\n"),
+                                    ("halls", "a.labels", f"from,to,label,device\n{FROM},{TO},clog,x\n")):
+            self.write(f"{folder}/{table}", text.replace("clog", "normal"))
+            self.assertIn("signet-agent label", self.signet("init", folder, "--boards", "--faults").stderr)
+            self.write(f"{folder}/{table}", text)
+            for options in [], ["--window", "4"]:
+                self.write("job.toml", self.signet("init", folder, "--boards", "--faults", *options).stdout)
+                log = self.simulate("--boards", folder, "--rounds", "5")["log"]
+                self.assertIn("periods: 35 rows of 'clog'", log, (folder, options))
+
     def test_evaluate_takes_the_table_beside_the_data_or_another(self) -> None:
         def recall(*options: str) -> str:
             return self.signet("evaluate", "model.j.safetensors", "later.csv", *options).stdout
@@ -247,18 +272,18 @@ class Training(Board):
 
 
 class Alarms(Board):
-    def train(self, **kind: float) -> None:
-        self.write_log("log.csv", rows(2, (), **kind))  # type: ignore[arg-type]
+    def train(self, step_s: float = 60) -> None:
+        self.write_log("log.csv", rows(2, (), step_s=step_s))
+        self.write_log("normal.csv", rows(2, (), step_s=step_s))
         self.install_model(self.signet("init", "log.csv", "--anomalies", "--name", "j").stdout)
-        self.write_log("log.csv", rows(3, [*CLOG, *range(7190, 7200)], **kind))  # type: ignore[arg-type]
+        self.write_log("log.csv", rows(3, [*CLOG, *range(7190, 7200)], step_s=step_s))
 
     def answer(self, *options: str) -> list[dict[str, str]]:
         return self.predict("model.j.safetensors", "log.csv", "--normal", "normal.csv", *options)
 
     def test_label_covers_exactly_the_rows_of_an_alarm(self) -> None:
         for step_s in 60, 0.25:
-            self.train(step_s=step_s)
-            self.write_log("normal.csv", rows(2, (), step_s=step_s))
+            self.train(step_s)
             spans: list[list[dict[str, str]]] = []
             for row in self.answer():
                 spans += [[]] if row["alarm"] == "start" else []
@@ -282,7 +307,6 @@ class Alarms(Board):
                                labels, code=code)
 
         self.train()
-        self.write_log("normal.csv", rows(2, ()))
         lines = list(csv.reader((self.folder / "log.csv").read_text().splitlines()))[1:]
         self.write_table("column.csv", ["time", "flow", "bar", "fault"],
                          ([*row, "" if i >= 7190 else int(i in CLOG)] for i, row in enumerate(lines)))

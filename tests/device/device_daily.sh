@@ -201,6 +201,24 @@ step_closed_home() {
   end_step
 }
 
+# The log is in a closed home folder by now, and has Unix times.
+step_label() {
+  local table=/home/pi/log.labels from to
+  begin_step "a period is marked on the board, and a job for faults learns it"
+  from=$(date -u -d "@$((1750000000 + 60 * 3000))" +%Y-%m-%dT%H:%M:%SZ)
+  to=$(date -u -d "@$((1750000000 + 60 * 3040))" +%Y-%m-%dT%H:%M:%SZ)
+  room_rows 3000 40 | awk -F, -v OFS=, '{ $2 += 10; print }' >>"$device_disk/home/pi/log.csv"
+  in_home "the job before the first fault needs attention" "signet init /home/pi/log.csv --faults --ignore state --name heat >heat.toml
+    timeout 300 signet start heat.toml --agents 1 --wait | grep 'signet-agent label'"
+  in_home "the period cannot be marked" "umask 077; sudo signet-agent label $from $to heater | grep 'marked 40 rows'"
+  expect "the table of periods does not belong to the log's owner" [ "$(inside stat -c '%u %a' $table)" = "1000 644" ]
+  in_home "doctor does not list the period" "signet-agent doctor | grep -E 'heater +40'"
+  in_home "the service does not learn the period" 'timeout 300 signet start heat.toml --agents 1 --wait'
+  expect_soon "the board's model does not name the fault" 30 inside sh -c \
+    'signet predict /var/lib/signet-agent/model.heat.safetensors /home/pi/log.csv --last | grep -q heater'
+  end_step
+}
+
 step_daily_purge() {
   begin_step "purge ends the predictions"
   run_guide purge
@@ -222,6 +240,7 @@ test_daily_use() {
   step_daily_reboot
   step_night_without_a_board
   step_closed_home
+  step_label
   step_daily_purge
   step_first_boot
   leave_device poweroff
