@@ -1,4 +1,8 @@
-"""Writes made-up logs of three pumps to boards/, each with one kind of fault, and later rows with all to later.csv."""
+"""Writes made-up logs of three pumps, each of which has had one kind of fault.
+
+boards/ has logs with a column of labels, and later.csv later rows with all faults. logs/ has logs without labels, of
+pumps that run at different levels, each with one short fault and its table of periods. june/ has later logs of these
+pumps, with all faults."""
 
 import random
 from datetime import datetime, timedelta
@@ -8,6 +12,8 @@ HEADER = "time,flow,pressure,current,vibration,state\n"
 # What a fault at its worst does to flow, pressure, current and vibration.
 EFFECTS = {"normal": (0, 0, 0, 0), "clog": (-0.3, 0.2, -0.1, 0), "leak": (0.15, -0.3, 0.1, 0),
            "bearing": (0, 0, 0.1, 0.8)}
+# The normal readings of the pumps in logs/. Those of one pump would be a fault of another.
+LEVELS = {"east": (46, 2.7, 8.6, 1.6), "north": (34, 3.4, 7.2, 2.0), "west": (40, 3.0, 9.4, 2.9)}
 
 
 def make_rows(pump: str, start: datetime, states: list[str]) -> str:
@@ -27,6 +33,26 @@ def make_rows(pump: str, start: datetime, states: list[str]) -> str:
     return "".join(rows)
 
 
+def write_marked_log(path: Path, start: datetime, days: int, faults: list[tuple[str, int, str]]) -> None:
+    """A row every minute. Each fault has its start, its minutes and its name, and a line in the table of periods."""
+    draw = random.Random(f"{path.stem} {start}")
+    periods = [(datetime.fromisoformat(begin), timedelta(minutes=minutes), name) for begin, minutes, name in faults]
+    rows = ["time,flow,pressure,current,vibration\n"]
+    speed = 1.0
+    for minute in range(days * 24 * 60):
+        time = start + timedelta(minutes=minute)
+        state = next((name for begin, length, name in periods if begin <= time < begin + length), "normal")
+        speed += 0.3 * (1 - speed) + draw.gauss(0, 0.01)
+        severity = draw.uniform(0.7, 1)
+        cells = [f"{level * speed ** power * (1 + severity * effect) * draw.gauss(1, 0.02):.2f}"
+                 for level, power, effect in zip(LEVELS[path.stem], (1, 2, 3, 1), EFFECTS[state])]
+        rows.append(f"{time:%Y-%m-%d %H:%M},{','.join(cells)}\n")
+    path.parent.mkdir(exist_ok=True)
+    path.write_text("".join(rows))
+    lines = [f"{begin:%Y-%m-%d %H:%M},{begin + length:%Y-%m-%d %H:%M},{name}\n" for begin, length, name in periods]
+    path.with_suffix(".labels").write_text("from,to,label\n" + "".join(lines))
+
+
 Path("boards").mkdir(exist_ok=True)
 later = HEADER
 for month, (name, fault) in enumerate((("east", "clog"), ("north", "leak"), ("west", "bearing")), start=2):
@@ -34,3 +60,10 @@ for month, (name, fault) in enumerate((("east", "clog"), ("north", "leak"), ("we
     Path("boards", name + ".csv").write_text(HEADER + make_rows(name, datetime(2024, 1, 1), history))
     later += make_rows(name, datetime(2024, month, 1), list(EFFECTS) * 10)
 Path("later.csv").write_text(later)
+
+for name, period in (("east", ("2026-03-04 14:05", 35, "clog")), ("north", ("2026-03-07 23:40", 50, "leak")),
+                     ("west", ("2026-03-11 06:15", 45, "bearing"))):
+    write_marked_log(Path("logs", name + ".csv"), datetime(2026, 3, 1), 14, [period])
+    write_marked_log(Path("june", name + ".csv"), datetime(2026, 6, 1), 2,
+                     [("2026-06-01 08:00", 60, "clog"), ("2026-06-01 20:00", 60, "leak"),
+                      ("2026-06-02 08:00", 60, "bearing")])
