@@ -14,10 +14,6 @@ from v3_runs import saved_runs
 from v4_fleet import serve_with_keys, stop
 from v5_models import Kind
 from v5_runs import retrain, serve_boards
-from v7_runs import KILLED_IN_ROUND, finish_killed_run, start_run
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lifecycle"))
-from pump_logs import FAULTS, log_text  # noqa: E402
 
 DATA = Path(__file__).resolve().parent / "v7/data"
 PLACE = Path("/tmp/signet-golden")  # State files contain the paths of their models.
@@ -41,35 +37,6 @@ def small_job(scene: Scene, name: str, kind: Kind, agents: int = 1) -> str:
     return re.sub(r"stop.rounds = \d+", "stop.rounds = 200", job)
 
 
-def write_pump(programs: Programs, folder: Path) -> None:
-    with new_scene(programs) as scene:
-        serve_with_keys(scene)
-        (scene.folder / "boards").mkdir()
-        for board, fault in zip(BOARDS, FAULTS):
-            (scene.folder / f"{board}.csv").write_text(log_text(fault, 90, {45: fault}))
-            enrol(scene, board)
-            shutil.copy(scene.folder / f"{board}.csv", scene.folder / "boards")
-        (scene.folder / "job.toml").write_text(scene.signet("init", "boards", "--name", "j", "--label", "state"))
-        agents = serve_boards(scene, *BOARDS)
-        assert retrain(scene, "job.toml") == 0
-        stop(*agents)
-        shutil.copytree(scene.folder / "attic", folder, ignore=shutil.ignore_patterns("agent.*", "*.training.*"))
-
-
-def write_killed_run(programs: Programs, folder: Path) -> None:
-    with new_scene(programs, folder) as scene:
-        start_run(scene, KILLED_IN_ROUND)
-        wait_for(lambda: all("standing still" in scene.log(f"{board}-trainer") for board in BOARDS), "the trainers")
-        scene.kill()
-        for file in filter(Path.is_file, scene.folder.glob("run.signet*")):
-            shutil.copy(file, folder)
-    with new_scene(programs, folder) as scene:
-        killed = scene.saved_run()
-        (folder / "saved-job.toml").write_text(scene.signet("runs", "run", "--job"))
-    with new_scene(programs, folder) as scene:
-        write_json(folder / "answers.json", {"killed": killed, "parameters": finish_killed_run(scene)})
-
-
 def enrol(scene: Scene, board: str) -> None:
     (scene.folder / board).mkdir()
     (scene.folder / board / "agent.toml").write_text(f'[data]\npath = "../{board}.csv"\n\n[guest]\ntoo_hot_c = 150\n')
@@ -80,22 +47,28 @@ def enrol(scene: Scene, board: str) -> None:
 
 def make_history(scene: Scene) -> None:
     """The runs that README.md lists."""
-    for name, options in ("level", "--target a --ignore state"), ("states", "--label state"):
+    for name, options, wait_s in (("states", "--label state", 5), ("level", "--target a --ignore state", 5),
+                                  ("trial", "--label state", 600)):
         job = small_job(scene, name, Kind("garage.csv", options), len(BOARDS))
-        (scene.folder / f"{name}.toml").write_text("round.wait_s = 5\n" + job)
+        (scene.folder / f"{name}.toml").write_text(f"round.wait_s = {wait_s}\n{job}")
     agents = serve_boards(scene, *BOARDS)
+    assert scene.run("start", "states.toml", "--wait", "--overdue-after", "8d").returncode == 0
     assert retrain(scene, "level.toml") == 0
     log = scene.folder / "garage.csv"
     log.write_text(re.sub(r"(?m)(\d)(,\w+)$", r"\1e4\2", log.read_text()))
     assert retrain(scene, "level.toml") == 0
     shutil.copy(DATA / log.name, log)
-    assert retrain(scene, "states.toml") == 0
     stop(*agents)
 
     config, hour = scene.folder / "cellar/agent.toml", (time.localtime().tm_hour + 12) % 24
     usual = config.read_text()
     config.write_text(f'{usual}hours = "{hour:02}:00-{hour:02}:30"\n')
     agents = serve_boards(scene, *BOARDS)
+    scene.signet("start", "trial.toml")
+    wait_for(lambda: scene.ask("status")[0]["state"] == "collecting", "the first round")
+    scene.signet("forget", "--job", "trial", "cellar")
+    wait_for(lambda: scene.ask("status")[0]["state"] == "done", "the end of the run")
+    scene.signet("retire", "trial")
     assert retrain(scene, "states.toml") == 12
     stop(*agents)
     config.write_text(usual)
@@ -116,15 +89,15 @@ def write_fleet(programs: Programs, folder: Path) -> None:
     with new_scene(programs, DATA, folder / "serve", folder / "boards") as scene:
         runs = saved_runs(scene)
         serve_with_keys(scene)
-        write_json(folder / "serve/answers.json", {"runs": runs, "jobs": scene.ask("status")[0]["jobs"],
-                                                   "models": scene.ask("models")[0], "agents": scene.ask("agents")[0]})
+        status = scene.ask("status")[0]
+        write_json(folder / "serve/answers.json",
+                   {"runs": runs, "status": {key: status[key] for key in ("jobs", "retired_jobs")},
+                    "models": scene.ask("models")[0], "agents": scene.ask("agents")[0]})
 
 
 def main() -> None:
     folder, *paths = (Path(argument).resolve() for argument in sys.argv[1:])
     programs = Programs(*map(str, paths))
-    write_pump(programs, folder / "pump")
-    write_killed_run(programs, folder / "orthogonal")
     write_fleet(programs, folder)
 
 
