@@ -19,11 +19,12 @@ ExitCode run_retire(const RetireCommand& command) {
   const Status retired = coordinator->ask(run_order_text(RetireJob{command.job}), read_done);
   if (!retired) return not_done(retired.error());
   if (command.asked.json) return show_answer("{}\n");
-  return show_answer("the job " + quoted_text(command.job) +
-                     " is retired; its runs and the boards' models stay\n"
-                     "a new run brings it back, so remove its cron line, or disable its timer\n"
-                     "a timer has the name of the job's file; this lists them:\n  " +
-                     kListTimers + "\n");
+  return show_answer(
+      "the job " + quoted_text(command.job) +
+      " is retired; its runs and the boards' models stay\n"
+      "a new run brings it back, so remove its cron line, or disable its timer with\n"
+      "`sudo systemctl disable --now`. A timer has the name of the job's file:\n  " +
+      kListTimers + "\n");
 }
 
 struct RetireOptions {
