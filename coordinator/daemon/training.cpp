@@ -18,7 +18,7 @@ Training::Training(const Job& job, Parts parts, RunResults::Saved saved)
       parts_(std::move(parts)),
       results_(parts_.machine,
                {parts_.evaluator.has_value(), parts_.model_file.path(), parts_.budget.per_day(),
-                parts_.model_file.best()},
+                parts_.model_file.best(), parts_.earlier_classes},
                std::move(saved), steady_now()),
       worker_(parts_.waker) {}
 

@@ -45,6 +45,7 @@ class Training final : public RunView {
     DiskWrites& disk_writes;
     std::optional<Evaluator> evaluator;  ///< none without test data
     std::string id;                      ///< see StatusAnswer::id
+    KnownClasses earlier_classes;        ///< see RunResults::Setup
   };
   Training(const Job& job, Parts parts, RunResults::Saved saved);
 

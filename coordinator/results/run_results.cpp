@@ -364,6 +364,7 @@ Quality RunResults::with_findings(Quality quality, const Coverage& model) const 
   const std::uint64_t round =
       quality.score.known() ? quality.round : machine_.replica().next_round().value;
   if (model.round == round) add_class_findings(machine_.job(), model, quality);
+  add_new_classes(machine_.job(), setup_.earlier_classes, model, quality);
   for (std::string& text : data_warnings()) add_warning_once(std::move(text), quality);
   return quality;
 }

@@ -12,6 +12,7 @@
 
 #include "coordinator/control/saved_quality.hpp"
 #include "coordinator/control/states.hpp"
+#include "coordinator/deployment/deployments.hpp"
 #include "coordinator/model/evaluator.hpp"
 #include "coordinator/results/export_queue.hpp"
 #include "coordinator/results/exported_model.hpp"
@@ -62,8 +63,9 @@ class RunResults {
   struct Setup {
     bool has_test_data = false;
     std::string model_path;
-    std::uint64_t bytes_per_day = 0;  ///< the limit of disk writes
-    std::optional<KeptModel> best;    ///< in the files of this run
+    std::uint64_t bytes_per_day = 0;    ///< the limit of disk writes
+    std::optional<KeptModel> best;      ///< in the files of this run
+    KnownClasses earlier_classes = {};  ///< of the job's last good run
   };
   /// The contents of the state file; see recover_results().
   struct Saved {
