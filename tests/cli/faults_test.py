@@ -92,6 +92,19 @@ class Faults(Workbench):
         self.assertIn("has its normalisation already",
                       self.signet("predict", "m.barn.safetensors", "later.csv", "--normal", "new.csv", code=3).stderr)
 
+    def test_a_far_fault_of_another_board_is_no_reason_for_doubt(self):
+        for pump, fault in ("barn", "clog"), ("well", "normal"):
+            states = ["normal"] * 20_000 + [fault] * 40 + ["normal"] * 1000
+            self.write_log(f"boards/{pump}.csv", log_rows(pump, PUMPS[pump][0], 1, states, size=25))
+        self.init("--faults")
+        self.train()
+        self.write_log("later.csv", log_rows("later", PUMPS["well"][0], 1, ["clog"] * 50, size=25))
+        said = self.signet("predict", "m.well.safetensors", "later.csv")
+        self.assertEqual((said.stdout.count("clog"), said.stderr), (50, ""))
+        self.write_log("later.csv", log_rows("later", (38, 44, 450), 1, ["normal"] * 50))
+        said = self.signet("predict", "m.well.safetensors", "later.csv")
+        self.assertIn("outside the model's training range", said.stderr)
+
     def test_windows_are_centred_too(self):
         self.write_fleet({pump: (levels, 1, fault) for pump, (levels, _, fault) in PUMPS.items()})
         self.init("--faults", "--window", "4")
