@@ -130,7 +130,7 @@ class Levels(FleetCase):
         self.fleet.coordinator.stop(signal.SIGKILL)
         self.fleet.serve(waits=False)
         models = [self.fleet.path("runs", run, "j.safetensors") for run in "12"]
-        wait_for("the second model", lambda: self.fleet.ask("runs")["runs"][-1]["state"] == "finished", 0.1)
+        wait_for("the second run", lambda: [run["good"] for run in self.fleet.ask("runs")["runs"]] == [True] * 2, 0.1)
         first, second = map(labels, models)
         self.assertEqual([second[key] for key in ("round", "digest", "deviation")],
                          [first[key] for key in ("round", "digest", "deviation")])
