@@ -11,10 +11,11 @@ from workbench import ROOT, Workbench, main
 
 
 class Examples(Workbench):
-    def run_example(self, name: str) -> list[dict[str, str]]:
+    def run_example(self, name: str, blocks: slice = slice(None)) -> list[dict[str, str]]:
         example = ROOT / "examples" / name
         shutil.copy(example / "make_data.py", self.folder)
-        commands = "".join(re.findall(r"```sh\n(.*?)```", (example / "README.md").read_text(), re.S)).splitlines()
+        page = (example / "README.md").read_text()
+        commands = "".join(re.findall(r"```sh\n(.*?)```", page, re.S)[blocks]).splitlines()
         self.assertLessEqual(len(commands), 5)
         results = [self.run_command(["bash", "-o", "pipefail", "-c", command]) for command in commands]
         self.outputs, self.logs = [result.stdout for result in results], [result.stderr for result in results]
@@ -39,8 +40,20 @@ class Examples(Workbench):
         shown, _ = Picture(ROOT / "docs/figures/forecast.svg").panels
         self.assertTrue(shown.shows(shown.points("truth"), week.points("truth"), 1))
 
+    def test_unlike_pumps_name_the_faults_that_others_have_marked(self) -> None:
+        self.run_example("pumps", slice(1))
+        shown = (ROOT / "examples/pumps/README.md").read_text().split("```text\n")[1].split("```")[0]
+        self.assertIn(shown, self.outputs[-1])
+        self.assertEqual(self.logs[-1], "")
+        [recall] = re.findall(r"finds (\S+ %) of its clogged rows", (ROOT / "README.md").read_text())
+        self.assertRegex(self.outputs[-1], rf"clog .* {recall}\n")
+        self.write("job.toml", re.sub("normalise = .*", "", (self.folder / "job.toml").read_text()))
+        self.simulate("--boards", "logs", "--export", "plain.safetensors")
+        plain = self.signet("evaluate", "plain.north.safetensors", "june/north.csv").stdout
+        self.assertRegex(plain, r"bearing .* 0\.0 %\n +clog .* 0\.0 %\n +leak .* 100\.0 %\n")
+
     def test_each_pump_learns_the_faults_of_the_others(self) -> None:
-        rows = self.run_example("pumps")
+        rows = self.run_example("pumps", slice(1, None))
         for log in (self.folder / "boards").iterdir():
             self.assertEqual(len({row["state"] for row in csv.DictReader(log.read_text().splitlines())}), 2)
         later = list(csv.DictReader((self.folder / "later.csv").read_text().splitlines()))

@@ -19,26 +19,29 @@ is_kept_awake() { inside systemd-inhibit --list --no-pager | grep -E '^Signet .*
 may_sleep() { ! is_kept_awake; }
 
 step_readme() {
-  local pump
+  local pump fault
   begin_step "the README: a coordinator in a user's folder, a board with its package, and two more pumps"
   run_in_root bash -euc "$(readme_line package 1); $(readme_line package 2 | sed "s#^scp#cp#; s#pi.local:#$device_disk/root/#")"
   cp "$(package_file "$device_arch" signet)" "$(package_file "$device_arch" signet-coordinator)" "$device_disk/srv/"
   in_home "the laptop gets no programs" 'apt-get install -y /srv/*.deb; useradd -m owner'
   run_in "$device_disk/home/owner" /usr/bin/python3 "$root/examples/pumps/make_data.py"
-  cp "$device_disk/home/owner/boards/east.csv" "$device_disk/srv/log.csv"
+  cp "$device_disk/home/owner/logs/east.csv" "$device_disk/srv/log.csv"
   start_as_owner laptop '' "$(readme_line coordinator 1)"
   expect_soon "the coordinator does not answer" 30 inside test -S /home/owner/serve.signet.control
   as_owner "there is no token" "$(readme_line coordinator 2) >token"
   in_home "the board cannot join" "token=\$(cat /home/owner/token); $(readme_line board 1); $(readme_line board 2)"
   for pump in north west; do
-    as_owner "$pump cannot join" "install -D -m 644 boards/$pump.csv $pump/log.csv
+    as_owner "$pump cannot join" "install -D -m 644 logs/$pump.csv $pump/log.csv; cp logs/$pump.labels $pump/log.labels
       signet token --name $pump | signet-agent join - --data $pump/log.csv --config $pump/agent.toml --no-start"
     start_as_owner $pump $pump 'signet-agent serve --config agent.toml'
   done
   expect_soon "the boards are not connected" 30 idle_boards_are /home/owner 3
+  in_home "the fault cannot be marked" "$(readme_line label 1)"
   as_owner "the job is not trained" "$(readme_line pumps 1); timeout 900 $(readme_line start 1)"
-  in_home "the board has no model" 'signet evaluate /var/lib/signet-agent/model.safetensors /home/owner/later.csv'
-  expect "the board does not know the faults of the others" grep -m 1 -E 'accuracy +(9[5-9]|100)' "$device_work/guide.log"
+  in_home "the board has no model" 'signet evaluate /var/lib/signet-agent/model.safetensors /home/owner/june/east.csv'
+  for fault in bearing clog leak; do
+    expect "the board does not know the fault $fault" grep -m 1 -E "^ +$fault .* (9[5-9]|100)\.[0-9] %\$" "$device_work/guide.log"
+  done
   end_step
 }
 
