@@ -289,7 +289,7 @@ Result<Dataset> BoardData::read() {
   auto sources = find_sources(spec_, {path_}, Part::Train, files.list, true);
   if (!sources) return sources.error();
   if (!format_->file_is_sample) files_ = sources->files;
-  stamps_ = stamps_of(files_);
+  for (FileStamp& stamp : stamps_of(files_)) stamps_.push_back(std::move(stamp));
   needed_file_ = false;
   open_cache(spec_, sources->files);
   return_large_blocks();

@@ -2,6 +2,7 @@
 // hour, whose column x counts the hours.
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <string>
@@ -119,6 +120,20 @@ TEST_CASE("a new, changed or deleted table of periods counts like new rows", "[p
   CHECK_FALSE(board.renew());
   fs::remove(log.folder / "periods.labels");
   CHECK(clogs_in(**board.renew()) == 0);
+}
+
+TEST_CASE("a service's saved copy of its data follows the table of periods", "[periods]") {
+  const MarkedLog log;
+  const test::TemporaryFolder state;
+  ::setenv("STATE_DIRECTORY", state.path().c_str(), 1);
+  log.mark(log.line(100, 103, "clog"));
+  CHECK(clogs_in(**BoardData(log.folder.path(), "", {}, 1000).load(job_of(true))) == 3);
+  CHECK(fs::exists(state / "data.cache"));
+  BoardData restarted(log.folder.path(), "", {}, 1000);
+  CHECK(clogs_in(**restarted.load(job_of(true))) == 3);
+  log.mark(log.line(100, 104, "clog") + "\n");
+  CHECK(clogs_in(**restarted.load(job_of(true))) == 4);
+  ::unsetenv("STATE_DIRECTORY");
 }
 
 }  // namespace signet::marked_data_test
