@@ -7,6 +7,7 @@
 
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
+#include "core/input/periods/period_files.hpp"
 
 namespace signet {
 namespace board_paths_detail {
@@ -22,6 +23,7 @@ Paths names_in(const std::string& path, const DataFiles& files) {
   auto names = files.list(path);
   if (!names) return {};
   std::erase_if(*names, is_system_file);
+  std::erase_if(*names, is_period_file);
   return *std::move(names);
 }
 
@@ -73,6 +75,7 @@ std::vector<std::string> find_board_paths(const InitCommand& command, const Form
   const std::string folder = as_folder(command.data);
   Paths paths = entries_of(folder, files);
   std::erase(paths, name_part(command.known_file.value_or("")));
+  if (command.faults) std::erase_if(paths, is_misnamed_period_file);
   if (!command.boards && has_training_part(paths)) return {};
   if (format != nullptr && format->file_is_sample) std::erase_if(paths, std::not_fn(is_folder));
   for (std::string& path : paths) path = folder + path;

@@ -111,19 +111,20 @@ class Label(Board):
         self.assertIn("the log runs from 2026-03-01", self.label("2025-03-04", "2025-03-05", "clog", code=4).stderr)
         self.assertFalse((self.folder / "log.labels").exists())
         self.write("log.labels", TABLE)
-        for code, text, *arguments in (
-                (2, "in quotes", *FROM.split(), *TO.split(), "clog"), (2, "before it begins", TO, FROM, "clog"),
-                (2, "has no date", FROM, "14:40", "clog"), (2, "the month first", "04/03/2026 14:05", "", "clog"),
-                (2, "formula", FROM, TO, "=1+A1"), (2, "missing value", FROM, TO, "n/a"),
-                (2, "control characters", FROM, TO, "a\nb"), (2, "COLUMN=VALUE", FROM, TO, "clog", "--group", "a"),
-                (4, "overlaps that of line 2", FROM, "", "leak"),
-                (4, "last time: 2026-03-05 23:59:00", "2026-03-02 10:00Z", "2026-03-02 11:00Z", "clog"),
-                (4, "last time: 2026-03-05 23:59:00", "2027-03-02 10:00Z", "", "clog")):
-            self.assertIn(text, self.label(*arguments, code=int(code)).stderr)
+        refusals: list[tuple[int, str, list[str]]] = [
+            (2, "in quotes", [*FROM.split(), *TO.split(), "clog"]), (2, "before it begins", [TO, FROM, "clog"]),
+            (2, "has no date", [FROM, "14:40", "clog"]), (2, "the month first", ["04/03/2026 14:05", "", "clog"]),
+            (2, "formula", [FROM, TO, "=1+A1"]), (2, "missing value", [FROM, TO, "n/a"]),
+            (2, "control characters", [FROM, TO, "a\nb"]), (2, "COLUMN=VALUE", [FROM, TO, "clog", "--group", "a"]),
+            (4, "overlaps that of line 2", [FROM, "", "leak"]),
+            (4, "last time: 2026-03-05 23:59:00", ["2026-03-02 10:00Z", "2026-03-02 11:00Z", "clog"]),
+            (4, "last time: 2026-03-05 23:59:00", ["2027-03-02 10:00Z", "", "clog"])]
+        for code, text, arguments in refusals:
+            self.assertIn(text, self.label(*arguments, code=code).stderr)
         self.assertEqual(self.table(), TABLE)
         self.write("log.labels", TABLE + "soon,,clog\n")
-        for arguments in [], ["2026-03-02", "2026-03-03", "clog"]:
-            self.assertIn("log.labels:3: 'soon' is not a time", self.label(*arguments, code=4).stderr)
+        for words in "", "2026-03-02 2026-03-03 clog":
+            self.assertIn("log.labels:3: 'soon' is not a time", self.label(*words.split(), code=4).stderr)
         (self.folder / "log.labels").unlink()
         (self.folder / "log.labels").symlink_to("elsewhere")
         self.label(FROM, TO, "clog", code=4)
@@ -248,10 +249,17 @@ class Training(Board):
             self.write(f"{folder}/{table}", text.replace("clog", "normal"))
             self.assertIn("signet-agent label", self.signet("init", folder, "--boards", "--faults").stderr)
             self.write(f"{folder}/{table}", text)
-            for options in [], ["--window", "4"]:
-                self.write("job.toml", self.signet("init", folder, "--boards", "--faults", *options).stdout)
+            for options in "", "--window 4":
+                self.write("job.toml", self.signet("init", folder, "--boards", "--faults", *options.split()).stdout)
                 log = self.simulate("--boards", folder, "--rounds", "5")["log"]
                 self.assertIn("periods: 35 rows of 'clog'", log, (folder, options))
+
+    def test_a_table_of_periods_is_no_board(self) -> None:
+        for ending, table in ("txt", "a.labels"), ("csv", "a.labels.csv"):
+            for board in "ab":
+                self.write_log(f"{ending}/{board}.{ending}", rows(ord(board)))
+            self.write(f"{ending}/{table}", TABLE)
+            self.assertIn("round.agents = 2", self.signet("init", ending, "--boards", "--faults").stdout)
 
     def test_evaluate_takes_the_table_beside_the_data_or_another(self) -> None:
         def recall(*options: str) -> str:
