@@ -2,7 +2,7 @@
 # everywhere else a test gives them their seeds and a few changes of them.
 add_library(signet_fuzz_targets OBJECT
   control.cpp data.cpp enrolment.cpp frames.cpp media.cpp mqtt.cpp offers.cpp round.cpp session.cpp settings.cpp state.cpp
-  tables.cpp targets.cpp)
+  periods.cpp tables.cpp targets.cpp)
 target_link_libraries(signet_fuzz_targets
   PUBLIC signet::agent_config signet::agent_record signet::agent_session signet::control signet::coordinator_config
          signet::core_input signet::identity signet::model_file signet::pictures signet::persistence signet::round signet::store

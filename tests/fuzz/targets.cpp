@@ -21,6 +21,7 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"csv-intervals", fuzz_csv_intervals, csv_intervals_seeds, 1024},
       {"csv-files", fuzz_csv_files, csv_files_seeds, 1024},
       {"csv-survey", fuzz_csv_survey, csv_survey_seeds, 1024},
+      {"periods", fuzz_periods, periods_seeds, 1024},
       {"cached-rows", fuzz_cached_rows, cached_rows_seeds, 4096},
       {"time-pattern", fuzz_time_pattern, time_pattern_seeds, 512},
       {"stream", fuzz_stream, stream_seeds, 2048},

@@ -61,6 +61,8 @@ void fuzz_csv_files(ByteView input);
 std::vector<Bytes> csv_files_seeds();
 void fuzz_csv_survey(ByteView input);
 std::vector<Bytes> csv_survey_seeds();
+void fuzz_periods(ByteView input);
+std::vector<Bytes> periods_seeds();
 void fuzz_cached_rows(ByteView input);
 std::vector<Bytes> cached_rows_seeds();
 void fuzz_time_pattern(ByteView input);

@@ -3,6 +3,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <memory>
 #include <numbers>
 #include <span>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "core/data/settings/keys.hpp"
 #include "core/input/features/step.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/sound/log_mel.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"
@@ -331,6 +333,8 @@ TEST_CASE("every feature step passes on unreadable rows, and holds none back fro
     INFO(kind.name);
     const TrainedInputs trained;
     Reading reading{spec, files, {.selection = {.since_ms = 0}, .trained = &trained}};
+    reading.found.periods = std::make_shared<LogPeriods>(spec, std::span<const Source>(), files,
+                                                         LogPeriods::Use::Labels);
     LineSink sink;
     const auto step = kind.make(reading, sink);
     REQUIRE(step != nullptr);
