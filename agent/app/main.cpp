@@ -40,6 +40,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/files/access.hpp"
 #include "core/platform/files/files.hpp"
+#include "core/platform/files/process_lock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
 #include "core/platform/net/local_socket.hpp"
@@ -199,6 +200,17 @@ Result<std::optional<AgentTransport::Encryption>> keys_of(const AgentConfig& con
   return Encryption({std::move(*keys), config.server_key});
 }
 
+/// Two agents with one key would take the board's place from each other. None without locks.
+Result<std::optional<ProcessLock>> reserve_key(const std::string& key_file) {
+  auto lock = ProcessLock::take(key_file);
+  if (lock) return std::optional(*std::move(lock));
+  if (lock.error().kind == ErrorKind::Mismatch)
+    return with_remedy(with_prefix("another agent is running: ", lock.error()),
+                       "one agent trains all jobs of a board; to start this one, stop the other");
+  log_warning("{}; a second agent with this key would not be noticed", lock.error().message);
+  return std::optional<ProcessLock>();
+}
+
 /// Applies changed settings of the file if that is possible while the agent runs, and logs the
 /// others. An invalid file changes nothing.
 void reload(const AgentOptions& options, const AgentConfig& running, AgentDaemon& daemon) {
@@ -222,6 +234,8 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   if (!config.key_file.empty()) no_core_dumps.emplace();
   auto keys = keys_of(config);
   if (!keys) return fail(ExitCode::Configuration, keys.error());
+  const auto lock = *keys ? reserve_key(config.key_file) : std::optional<ProcessLock>();
+  if (!lock) return fail(ExitCode::Other, lock.error());
   const std::string public_key = *keys ? (*keys)->keys.public_key : "";
   auto privacy = BoardPrivacy::open(config.privacy);
   if (!privacy) return fail(ExitCode::Configuration, privacy.error());

@@ -334,6 +334,8 @@ class Remedies(FleetCase):
     def test_a_cloned_card_joins_again(self):
         self.begin(keys=True)
         shutil.copytree(self.fleet.path("b"), self.fleet.path("copy"))
+        config = self.fleet.path("copy", "agent.toml")
+        write(config, content(config).decode().replace(self.fleet.path("b", ""), self.fleet.path("copy", "")))
         self.fleet.switch_on("copy", waits=False)
         self.fleet.ask("start", "job.toml", "--rounds", "100000000")
         self.assertRegex(self.run_command(self.remedy("shared_key")), r"^\S{100,}\n$")

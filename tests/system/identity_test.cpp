@@ -115,6 +115,9 @@ TEST_CASE("one identity cannot vote twice, from two boards with one key", "[syst
   auto agents = scene.start_all_joined();
   await_rounds(scene, coordinator, 0, 5);
   // A copied card. Each takes the place from the other, and never do both vote.
+  const std::string key = scene.key(1);
+  std::filesystem::copy_file(key, key + ".copy");
+  std::filesystem::rename(key + ".copy", key);
   auto copy = scene.start_joined(1);
   await_rounds(scene, coordinator, round_shown(coordinator), 30);
   CHECK(scene.status().at("agents_live") == 2);
