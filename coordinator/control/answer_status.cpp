@@ -170,10 +170,15 @@ void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer)
     if (boards.may_blame(name)) blocked[why].push_back(name);
   for (const auto& [why, names] : blocked)
     add("waiting for " + list_text(names, kAwaitedShown) + ": " + why);
+  const std::set<std::string> without_file = boards.without_file();
   for (const std::string& name : boards.names())
-    if (!boards.blocked().contains(name))
+    if (!boards.blocked().contains(name) && !without_file.contains(name))
       (boards.absent().contains(name) ? absent : reading).push_back(name);
   if (!absent.empty()) add("waiting for " + list_text(absent, kAwaitedShown) + " to connect");
+  if (!without_file.empty())
+    add("waiting for the data file of " +
+        list_text(std::vector(without_file.begin(), without_file.end()), kAwaitedShown) +
+        ", whose disk may not be mounted yet");
   if (!reading.empty())
     add("waiting for the data of " + list_text(reading, kAwaitedShown) +
         (boards.until() == kNever
@@ -181,7 +186,7 @@ void add_awaited(const AwaitedBoards& boards, Instant now, StatusAnswer& answer)
              : ", for " + time_text(seconds(boards.until() - now)) + " at most"));
   std::vector<std::string> failed;
   for (const auto& [name, why] : boards.failures())
-    if (boards.may_blame(name)) failed.push_back(name);
+    if (boards.may_blame(name) && !boards.has(name)) failed.push_back(name);
   if (!failed.empty())
     add(list_text(failed, kAwaitedShown) + " cannot take part: see `signet agents` or the log");
 }

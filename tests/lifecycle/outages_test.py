@@ -141,6 +141,65 @@ class LateDisks(FleetCase):
         self.assertEqual(self.fleet.models()["b"], decision)
 
 
+class MissingLogs(FleetCase):
+    command = ("serve",)
+
+    def start_without_log(self, wait_s):
+        self.open("a", "b")
+        job = {**ALL, "round.agents": "2", "round.wait_s": str(wait_s), "round.silence_s": "60"}
+        self.train(job)
+        os.rename(self.fleet.log("b"), self.fleet.path("unmounted.csv"))
+        self.fleet.await_boards()
+        waiting = self.fleet.begin("start", "job.toml", "--wait")
+        self.addCleanup(waiting.kill)
+        return waiting
+
+    def test_a_retraining_waits_for_a_late_disk(self):
+        waiting = self.start_without_log(300)
+        wait_for("the wait", lambda: self.fleet.ask("status")["waiting"].startswith(
+            "waiting for the data file of b, whose disk may not be mounted yet"), 0.1)
+        os.rename(self.fleet.path("unmounted.csv"), self.fleet.log("b"))
+        said = "".join(waiting.communicate(timeout=LONG_S))
+        self.assertEqual(waiting.returncode, 0, said)
+        self.assertEqual(self.states(), {"a": ("current", "2"), "b": ("current", "2")})
+
+    def test_it_waits_only_once(self):
+        waiting = self.start_without_log(5)
+        self.assertIn("is withheld", "".join(waiting.communicate(timeout=LONG_S)))
+        self.assertEqual(self.fleet.coordinator.text().count("waiting up to round.wait_s for the data file"), 1)
+
+    def test_a_board_whose_log_has_lost_its_labels_takes_new_models(self):
+        self.open("a", "b")
+        adapts = {"training.adapt": '"yes"'}
+        self.train(adapts)
+        self.fleet.decisions()
+        self.assertIn("adapted_from", labels(self.fleet.model("b")))
+        write(self.fleet.log("b"), "".join(line.rsplit(",", 1)[0] + "\n" for line in rows(1500, "b").splitlines()))
+        self.train(adapts)
+        self.assertEqual(self.states(), {"a": ("current", "2"), "b": ("current", "2")})
+
+
+class OneAgent(FleetCase):
+    command = ("serve",)
+
+    def test_a_second_agent_with_the_key_is_refused_until_the_first_has_crashed(self):
+        self.open("a", keys=True)
+        self.train()
+        config = self.fleet.path("a", "agent.toml")
+        first = self.fleet.agents["a"].starts[-1].pid
+        for command in "serve", "run":
+            second = self.fleet.execute(self.fleet.program("signet-agent"), command, "--config", config)
+            self.assertEqual(second.returncode, 1, second.stderr)
+            self.assertIn(f"agent.key is in use by process {first}", second.stderr)
+        for command in ["run", "--check", "--config", config], ["predict", self.fleet.model("a"), self.fleet.log("a")]:
+            self.assertEqual(self.fleet.execute(self.fleet.program("signet-agent"), *command).returncode, 0)
+        self.assertTrue(self.fleet.health()["healthy"])
+        self.fleet.agents["a"].kill()
+        wait_for("the restart", lambda: len(self.fleet.agents["a"].starts) == 2)
+        self.train()
+        self.assertEqual(self.fleet.agents["a"].codes, [-signal.SIGKILL])
+
+
 class Idle(FleetCase):
     command = ("serve",)
 
