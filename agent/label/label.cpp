@@ -237,7 +237,7 @@ class Labelling {
   std::string next_step() const {
     if (log_.use() == PeriodUse::Labels)
       return "the next run of the job " + quoted_text(log_.jobs.front().name) + " uses it\n";
-    const std::string faults = "a job from `signet init --faults` uses it in its next run\n";
+    std::string faults = "a job from `signet init --faults` uses it in its next run\n";
     if (log_.use() == PeriodUse::None) return faults;
     return "the job " + quoted_text(log_.jobs.front().name) + " leaves it out of its training; " +
            faults;
