@@ -317,7 +317,7 @@ signet_mutant(life-roll-back "a board gets an offer that is older than its model
 [[model.offer > offer.offer.id]] [[false]] weeks)
 signet_mutant(life-all-attend "a board takes part however rarely it votes"
   coordinator/round/attendance.cpp
-[[if (lacked == 0) return {};]] [[if (member.voted_rounds > 0) return {};]] weeks)
+[[if (lacked == 0) return {};]] [[if (member.statistics.voted_rounds() > 0) return {};]] weeks)
 signet_mutant(life-votes-forgotten "a restart erases a run's absences"
   coordinator/round/vote_counts.cpp
 [[if (saved.empty()) return next;]] [[return next;]] weeks)
