@@ -20,8 +20,9 @@ class LogColumns {
   LogColumns(const InitCommand& command, const Sources& sources, const DataFiles& files)
       : named_(command.answers()), files_(files) {
     for (const bool rotated : {false, true})
-      for (auto file = sources.files.rbegin(); file != sources.files.rend(); ++file)
-        if (newest_.empty() && file->is_rotated == rotated) take_as_newest(*file);
+      for (auto file = sources.files.rbegin(); file != sources.files.rend() && newest_.empty();
+           ++file)
+        if (file->is_rotated == rotated) take_as_newest(*file);
   }
 
   const Names& newest() const { return newest_; }
