@@ -89,7 +89,7 @@ check() { # TEXT COMMAND...
 check_refusal() { # PATTERN COMMAND...
   if "${@:2}" >"$image_work/last.log" 2>&1 || ! grep -qE "$1" "$image_work/last.log"; then chart_fail "no message '$1'"; fi
 }
-run_commands() { # COMMANDS
+run_guide_commands() { # COMMANDS
   check "these commands of $fleet_guide failed: $1" in_cluster bash -euo pipefail -c "${1:?}"
 }
 
@@ -113,7 +113,7 @@ step_chart_install() {
     <(in_cluster helm template "$root/build/images/signet-chart.tgz" --set image.tag=mine)
   check_refusal 'statepath' in_cluster helm template "$root/deploy/helm/signet" --set agent.statepath=/srv
   check_refusal 'server_key cannot be set' in_cluster helm template "$root/deploy/helm/signet" --set agent.config.server_key=x
-  run_commands "$(commands_of "$fleet_guide" chart)"
+  run_guide_commands "$(commands_of "$fleet_guide" chart)"
   check "the controllers do not create a coordinator and two agents" eventually 120 pods_exist
   check "Pod Security" in_cluster kubectl label --dry-run=server namespace default pod-security.kubernetes.io/enforce=restricted
   [[ $(grep '^Warning: signet' "$image_work/last.log" | sed -E 's/-[a-z0-9]{5} / /') == \
@@ -127,18 +127,18 @@ step_chart_join() {
   check "the coordinator does not start" start_pod coordinator
   check_refusal 'run on node node-a: sudo install -d -o 10001' start_pod node-a
   for node in node-a node-b; do
-    run_commands "$(commands_of "$fleet_guide" node | sed "s#^sudo ##; s# /var/lib/# $image_work/$node/var/lib/#")"
+    run_guide_commands "$(commands_of "$fleet_guide" node | sed "s#^sudo ##; s# /var/lib/# $image_work/$node/var/lib/#")"
   done
   install -o 10001 -m 600 "$root/tests/golden/v3/privacy.ledger" "$(node_state node-a)/privacy.ledger"
   # The first node has to wait for the Secret.
   start_pod node-a >"$image_work/waiting.log" 2>&1 &
   node=$!
   check "the agent does not say that it waits" eventually 60 log_says node-a-join 'waiting for a join token: the Secret signet-token'
-  run_commands "$(commands_of "$fleet_guide" secret)"
+  run_guide_commands "$(commands_of "$fleet_guide" secret)"
   fill_volume node-a token
   wait "$node" || chart_fail "node-a does not start: $(cat "$image_work/waiting.log")"
   check "node-b does not start" start_pod node-b
-  run_commands "$(commands_of "$fleet_guide" train)"
+  run_guide_commands "$(commands_of "$fleet_guide" train)"
   check_training "after the installation"
   check "a process runs as root" no_process_of_root
   end_step
@@ -181,7 +181,7 @@ replace_pods() { # COUNT
 step_chart_settings() {
   local name
   begin_step "new settings replace the agents one by one"
-  run_commands "$(commands_of "$fleet_guide" rollout)"
+  run_guide_commands "$(commands_of "$fleet_guide" rollout)"
   replace_pods 2
   for name in node-a node-b; do
     check "the setting has not arrived on $name" grep -qx 'training.batch = 16' "$(node_state $name)/agent.toml"
