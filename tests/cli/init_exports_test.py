@@ -60,7 +60,7 @@ class RotatedLogs(InitCase):
 
     def test_the_newest_file_may_be_empty_or_lack_the_header(self) -> None:
         self.write_table("logs/fan.csv.1", FAN, self.fan(0, 900))
-        for header in [], FAN:
+        for header in FAN[:0], FAN:
             self.write_table("logs/fan.csv", header, [])
             self.check_inputs(900, "2 files")
         self.write_table("logs/fan.csv", [], self.fan(900, 40, rests=True))
@@ -121,7 +121,7 @@ class LongTables(InitCase):
         self.assertNotIn("--sensor-column", self.log)
 
     def test_a_reading_is_never_the_header(self) -> None:
-        for header, column in (TAGS, "Point Name"), ([], "column2"):
+        for header, column in (TAGS, "Point Name"), (TAGS[:0], "column2"):
             self.write_table("boards/a.csv", header, self.readings())
             for task in ["--forecast", "rpm", "--ahead", "1h"], ["--label", "jam"]:
                 self.log = self.signet("init", "boards/a.csv", *task, code=4).stderr
