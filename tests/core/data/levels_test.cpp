@@ -55,8 +55,7 @@ TEST_CASE("spikes and a single episode are no running machine", "[core][data]") 
   CHECK(episode.runs_rarely);
   std::vector<float> bursts = readings(10'000, [](std::size_t i) { return i % 100 < 3; });
   for (std::size_t i = 0; i < bursts.size(); i += 100)
-    for (std::size_t row = i; row < i + 3; ++row)
-      bursts[row] *= static_cast<float>(1 + i % 700 / 100);
+    for (std::size_t row = i; row < i + 3; ++row) bursts[row] *= static_cast<float>(1 + i % 7);
   CHECK(level_in(bursts) < 1);
 }
 

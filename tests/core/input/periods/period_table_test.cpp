@@ -33,6 +33,7 @@ TEST_CASE("a table of periods is the same however people save it", "[periods]") 
       "2026-03-04T14:05:00|2026-03-04T14:40:00|Stra\xC3\x9F|\n2026-03-14T23:50:00|||\n";
   const std::string tabs =
       "from\tto\tlabel\r\n2026-03-04 14:05\t2026-03-04 14:40\tStra\xDF\r\n2026-03-14 23:50\t\t\r\n";
+  // NOLINTBEGIN(bugprone-suspicious-missing-comma): long tables take two lines
   for (const std::string& text : std::vector<std::string>{
            "from,to,label\n2026-03-04 14:05,2026-03-04 14:40,Stra\xC3\x9F\n2026-03-14 23:50,,",
            "\xEF\xBB\xBF\"From\",\"To\",\"Label\"\r\"2026-03-04T14:05:00\",\"2026-03-04T14:40:00\","
@@ -48,6 +49,7 @@ TEST_CASE("a table of periods is the same however people save it", "[periods]") 
     INFO(text);
     CHECK(parsed(text) == expected);
   }
+  // NOLINTEND(bugprone-suspicious-missing-comma)
 }
 
 TEST_CASE("a wrong line of a table of periods is an error with its number", "[periods]") {
