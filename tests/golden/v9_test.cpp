@@ -109,7 +109,7 @@ TEST_CASE("the deployments of version 9 are read whole, with their schedules", "
   const DeploymentRecord record = value_of(read_deployments(before));
   REQUIRE(record.schedules.size() == 2);
   const JobSchedule &states = record.schedules.at("states"), &trial = record.schedules.at("trial");
-  CHECK(states.overdue_after_s == 8 * 24 * 3600);
+  CHECK(states.overdue_after_s == std::int64_t{8} * 24 * 3600);
   CHECK(states.started == 1'798'971'560);
   CHECK_FALSE(states.is_retired);
   CHECK(trial.is_retired);

@@ -32,9 +32,12 @@ class Withholding(FleetCase):
         wait_for("the present result", lambda: self.fleet.models()["b"]["accuracy"] < 0.7, 0.05)
         self.assertRegex(self.health()["text"], r"run 2 is withheld: it was trained without 'c'; missing: 'c'$")
         self.fleet.ask("deploy", "2", "a")
+        self.assertEqual(self.fleet.decisions()["a"]["state"], "declined")
         self.assertEqual([one["problem"] for one in self.health()["problems"]], ["bad_run", "absent"])
         self.fleet.ask("deploy", "2")
-        self.assertEqual([one["problem"] for one in self.health()["problems"]], ["absent", "not_in_model"])
+        self.fleet.decisions()
+        self.assertEqual([(one["problem"], one["boards"]) for one in self.health()["problems"]],
+                         [("absent", ["c"]), ("not_in_model", ["c"]), ("declined", ["a"])])
         self.fleet.ask("forget", "c")
         self.train(ALL)
 
