@@ -241,19 +241,19 @@ TEST_CASE("a wrong command line of the agent exits with code 2 and names the err
     CHECK(exit.code == ExitCode::Usage);
     CHECK(agent_config_test::holds(exit.text, part));
   };
-  refuses(
-      {},
-      "signet-agent: a command is needed, one of: run, serve, join, doctor, allow, bench, predict, "
-      "record, sample-config");
-  refuses(
-      {"walk"},
-      "unknown command 'walk'; allowed: run, serve, join, doctor, allow, bench, predict, record, "
-      "sample-config\n");
-  refuses(
-      {"rnu"},
-      "unknown command 'rnu'; allowed: run, serve, join, doctor, allow, bench, predict, record, "
-      "sample-config; did "
-      "you mean run?");
+  refuses({},
+          "signet-agent: a command is needed, one of: run, serve, join, doctor, label, allow, "
+          "bench, predict, "
+          "record, sample-config");
+  refuses({"walk"},
+          "unknown command 'walk'; allowed: run, serve, join, doctor, label, allow, bench, "
+          "predict, record, "
+          "sample-config\n");
+  refuses({"rnu"},
+          "unknown command 'rnu'; allowed: run, serve, join, doctor, label, allow, bench, predict, "
+          "record, "
+          "sample-config; did "
+          "you mean run?");
   refuses({"run", "--shrd", "0/2"}, "--shrd");
   refuses({"run", "--name"}, "--name");
   refuses({"run", "--name", "a", "--name", "b"}, "--name");

@@ -96,6 +96,7 @@ Job job_for(const DataSpec& data) {
   job.name = "x";
   job.data = data;
   job.data.classes = has_labels ? 2 : 0;
+  if (has_labels && !data.normal_class.empty()) job.data.normal_class = "1";  // one of these two
   job.model.loss = has_labels                     ? LossKind::SoftmaxCrossEntropy
                    : !data.target_columns.empty() ? LossKind::MeanSquaredError
                                                   : LossKind::Reconstruction;
