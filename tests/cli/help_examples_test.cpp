@@ -1,4 +1,5 @@
 // The help of every command has an example that the program accepts.
+#include <iomanip>
 #include <sstream>
 #include <string>
 #include <variant>
@@ -14,11 +15,11 @@ namespace help_examples_test {
 
 using Words = std::vector<std::string>;
 
-/// The words of a command line, without sudo and a redirection.
+/// The words of a command line, without quotes, sudo and a redirection.
 Words words_of(const std::string& line) {
   Words words;
   std::istringstream stream(line);
-  for (std::string word; stream >> word && word != ">";)
+  for (std::string word; stream >> std::quoted(word, '\'') && word != ">";)
     if (word != "sudo") words.push_back(word);
   return words;
 }
