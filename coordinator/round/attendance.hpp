@@ -10,7 +10,7 @@ namespace signet {
 
 class AwaitedBoards;
 class RoundMachine;
-struct Member;
+class Member;
 
 /// Why a board has not taken part in a run. These numbers are saved.
 enum class Absence : std::uint8_t {
