@@ -23,8 +23,8 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
   endforeach()
 endif()
 
-# signet_cold_files(MODULE FOLDER FILE...): files of a fast module that run once for a data file or a command, not for each
-# row. Only packages optimise them for size, because a precompiled header serves only one kind of optimisation.
+# signet_cold_files(MODULE FOLDER FILE...): files of a fast module that training and predicting do not run for each row.
+# Only packages optimise them for size, because a precompiled header serves only one kind of optimisation.
 function(signet_cold_files module folder)
   if(CMAKE_BUILD_TYPE STREQUAL "Release" AND SIGNET_BUNDLED AND NOT SIGNET_PRECOMPILED)
     list(TRANSFORM ARGN PREPEND ${PROJECT_SOURCE_DIR}/${folder}/)
