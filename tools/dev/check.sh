@@ -5,7 +5,7 @@
 # clang-tidy checks the files that changed since the first revision, mypy those added since the second.
 readonly tidy_since=aed1f7c types_since=dc27f01
 # The last release has passed clang-tidy, so that its files need no cache.
-readonly tidy_passed=061d79dd
+readonly tidy_passed=b51e5760
 
 # Files of the tree with these endings, including new ones, but no ignored ones.
 files_named() { # PATTERN...
