@@ -69,6 +69,8 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::OtherInterval, "the rows are further apart than data.row_interval"},
     {Cause::NoNormalRows,
      "the model in use flags nearly all rows (see `signet deploy --new-normal`)"},
+    {Cause::UnansweredAlarms,
+     "its alarms are unanswered, so no normal rows are left; run `signet-agent label` there"},
     {Cause::NoNormalClass, "too few samples have the label of data.normal_class"},
     {Cause::UnreadablePeriods, "the table of periods has an error"},
     {Cause::PeriodsWithoutTimes, "the log has no times, so periods cannot label it"},

@@ -25,9 +25,10 @@ enum class Cause : std::uint8_t {
   Damaged,
   NoSamples,
   WrongInputShape,
-  OtherInterval,  ///< the rows are further apart than data.row_interval
-  NoNormalRows,   ///< the anomaly model in use flags nearly the whole log
-  NoNormalClass,  ///< no sample has data.normal_class, so the board has no level
+  OtherInterval,     ///< the rows are further apart than data.row_interval
+  NoNormalRows,      ///< the anomaly model in use flags nearly the whole log
+  UnansweredAlarms,  ///< no normal rows are left outside the alarms of a model of faults
+  NoNormalClass,     ///< no sample has data.normal_class, so the board has no level
   UnreadablePeriods,
   PeriodsWithoutTimes,  ///< the job takes its labels from periods, but the log has no times
   PeriodsOnOtherClock,  ///< only one of a period and the log has an offset from UTC

@@ -46,6 +46,18 @@ Body body_of(Builder& b, const ModelChunk& m) {
           fb::CreateModelChunk(b, m.offer, m.offset, data, job_text).Union()};
 }
 
+flatbuffers::Offset<fb::AlarmReport> stored(Builder& b, const std::optional<AlarmReport>& report) {
+  if (!report) return {};
+  std::vector<flatbuffers::Offset<fb::ClassAlarms>> classes;
+  classes.reserve(report->classes.size());
+  for (const ClassAlarms& one : report->classes)
+    classes.push_back(fb::CreateClassAlarmsDirect(b, one.name.c_str(),
+                                                  static_cast<std::uint8_t>(one.days),
+                                                  static_cast<std::uint8_t>(one.newest_age_days)));
+  return fb::CreateAlarmReportDirect(b, static_cast<std::uint8_t>(report->left_out_percent),
+                                     &classes);
+}
+
 Body body_of(Builder& b, const ModelReport& m) {
   std::vector<flatbuffers::Offset<fb::BoardModel>> models;
   for (const BoardModel& one : m.models)
@@ -55,7 +67,7 @@ Body body_of(Builder& b, const ModelReport& m) {
         stored(one.score.loss), stored(one.score.mean_error), stored(one.live_error),
         stored(one.live_trivial_error), one.live_forecasts, one.unfit, one.data_age_days,
         one.left_out_percent, one.stays_unusual, stored(one.loses_to_trivial),
-        stored(one.score.balanced_accuracy)));
+        stored(one.score.balanced_accuracy), stored(b, one.alarms)));
   return {fb::ModelsBody::ModelReport,
           fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models,
                                       stored(m.budget.limit), stored(m.budget.spent),
@@ -76,6 +88,18 @@ std::string line_of(const flatbuffers::String* text) {
 
 std::optional<double> finite(flatbuffers::Optional<double> number) {
   return number && std::isfinite(*number) ? std::optional(*number) : std::nullopt;
+}
+
+std::optional<AlarmReport> alarms_of(const fb::AlarmReport* t) {
+  if (t == nullptr) return std::nullopt;
+  AlarmReport report{std::min<std::uint32_t>(t->left_out_percent(), 100)};
+  if (t->classes() == nullptr) return report;
+  for (const fb::ClassAlarms* one : *t->classes())
+    if (one->days() > 0 && report.classes.size() < kAlarmClassesMax)
+      report.classes.push_back({line_of(one->name()),
+                                std::min<std::uint32_t>(one->days(), kAlarmDays),
+                                std::min<std::uint32_t>(one->newest_age_days(), kAlarmDays - 1)});
+  return report;
 }
 
 Result<ModelMessage> read(const fb::ModelOffers& t) {
@@ -119,7 +143,7 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
                         finite(one->live_error()), finite(one->live_trivial_error()),
                         one->live_forecasts(), one->unfit(), one->data_age_days(),
                         std::min(one->left_out_percent(), 100U), one->stays_unusual(),
-                        one->loses_to_trivial()});
+                        one->loses_to_trivial(), alarms_of(one->alarms())});
   }
   return ModelMessage{std::move(m)};
 }

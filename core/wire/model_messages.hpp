@@ -69,6 +69,28 @@ enum class OfferOutcome : std::uint8_t {
   Private = 4,  ///< the board has received the model, and does not say what it did
 };
 
+/// The days that an AlarmReport covers, and the limit of its classes.
+inline constexpr std::uint32_t kAlarmDays = 7;
+inline constexpr std::size_t kAlarmClassesMax = 16;
+
+/// The unanswered alarms of one class. Days count back from the last row of the board's log.
+struct ClassAlarms {
+  std::string name;
+  std::uint32_t days = 0;             ///< that have an alarm: 1 to kAlarmDays
+  std::uint32_t newest_age_days = 0;  ///< below kAlarmDays; 0: in the log's last 24 hours
+
+  bool operator==(const ClassAlarms&) const = default;
+};
+
+/// What the model in use finds in the later rows of a board's log, in a job with periods.
+struct AlarmReport {
+  /// The share of the rows that are not trained, rounded up: unmarked ones near an alarm.
+  std::uint32_t left_out_percent = 0;
+  std::vector<ClassAlarms> classes = {};  ///< only those with an alarm
+
+  bool operator==(const AlarmReport&) const = default;
+};
+
 /// The model of one job on a board.
 struct BoardModel {
   std::string job;
@@ -92,6 +114,9 @@ struct BoardModel {
   bool stays_unusual = false;
   /// The model in use, on the held-out samples of a later run; none until it is measured there.
   std::optional<bool> loses_to_trivial = {};
+  /// As of the last run or offer. None does not mean that there is no alarm: the board may be
+  /// older, have a privacy budget, or have found no way to look.
+  std::optional<AlarmReport> alarms = {};
 
   bool operator==(const BoardModel&) const = default;
 };
