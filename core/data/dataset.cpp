@@ -96,6 +96,14 @@ List pick_packed(const List& from, std::span<const std::size_t> indices) {
   return picked;
 }
 
+template <typename List>
+void erase_packed(List& list, const std::vector<bool>& is_left_out) {
+  List kept;
+  for (std::size_t i = 0; i < list.size(); ++i)
+    if (!is_left_out[i]) kept.push_back(list[i]);
+  list = std::move(kept);
+}
+
 /// Mean of each column without missing values; NaN for columns without values. Empty if no value is
 /// missing.
 std::vector<float> means_for_gaps(const FeatureRows& rows, std::size_t width) {
@@ -348,6 +356,7 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
     picked.periods_ = pick_packed(periods_, indices);
     copy_rows(labels_, labels_.empty() ? 0 : 1, indices, picked.labels_);
     copy_rows(targets_, targets_count(), indices, picked.targets_);
+    picked.origins_ = pick_origins(indices);
     picked.size_ = indices.size();
     return picked;
   }
@@ -360,11 +369,39 @@ Dataset Dataset::pick(std::span<const std::size_t> indices) const {
   picked.notes_ = notes_;
   picked.periods_ = pick_packed(periods_, indices);
   picked.derive_ = derive_;
-  picked.origins_.stretch_ms = origins_.stretch_ms;
-  copy_rows(origins_.ms, origins_.ms.empty() ? 0 : 1, indices, picked.origins_.ms);
-  for (const auto list : {&SampleOrigins::series, &SampleOrigins::series_rows})
-    picked.origins_.*list = pick_packed(origins_.*list, indices);
+  picked.origins_ = pick_origins(indices);
   return picked;
+}
+
+SampleOrigins Dataset::pick_origins(std::span<const std::size_t> indices) const {
+  const SampleMarks& marks = origins_.marks;
+  SampleOrigins picked{.stretch_ms = origins_.stretch_ms,
+                       .series = pick_packed(origins_.series, indices),
+                       .series_rows = pick_packed(origins_.series_rows, indices),
+                       .marks = {.is_marked = pick_packed(marks.is_marked, indices),
+                                 .groups = pick_packed(marks.groups, indices),
+                                 .has_local_times = marks.has_local_times,
+                                 .has_replaced_values = marks.has_replaced_values},
+                       .whole_log = origins_.whole_log};
+  copy_rows(origins_.ms, origins_.ms.empty() ? 0 : 1, indices, picked.ms);
+  return picked;
+}
+
+void Dataset::leave_out(const std::vector<bool>& is_left_out) {
+  SIGNET_CHECK(is_left_out.size() == size_, "a choice for each sample");
+  if (rows_) {
+    erase_rows(first_rows_, is_left_out);
+  } else {
+    features_.leave_out(is_left_out);
+  }
+  erase_rows(labels_, is_left_out);
+  erase_rows(targets_, is_left_out);
+  erase_rows(origins_.ms, is_left_out);
+  erase_rows(origins_.marks.is_marked, is_left_out);
+  erase_packed(periods_, is_left_out);
+  for (PackedNumbers* list : {&origins_.series, &origins_.series_rows, &origins_.marks.groups})
+    erase_packed(*list, is_left_out);
+  size_ = static_cast<std::size_t>(std::count(is_left_out.begin(), is_left_out.end(), false));
 }
 
 Dataset Dataset::of_classes(const std::vector<std::string>& classes) const {

@@ -45,13 +45,36 @@ struct SamplePeriod {
 
 using SamplePeriods = PackedList<SamplePeriod>;
 
+class Dataset;
+
+/// What a board keeps of its whole log when it leaves out the later rows near alarms.
+struct WholeLog {
+  std::uint32_t left_out_percent = 0;  ///< of the samples, rounded up
+  /// All samples of the last days; null if they differ from those that a prediction would read.
+  std::shared_ptr<const Dataset> last_days = {};
+};
+
+/// In a job with periods; otherwise the lists are empty.
+struct SampleMarks {
+  std::vector<bool> is_marked = {};  ///< a period covers the sample's last row
+  PackedNumbers groups = {};         ///< group_key() of that row
+  bool has_local_times = false;      ///< the log's times have no offset from UTC
+  bool has_replaced_values = false;  ///< by data.outliers
+};
+
 /// Where the samples of a log come from. Each list is empty, or has an entry for each sample.
 struct SampleOrigins {
   std::int64_t stretch_ms = 0;  ///< data.stretch
-  /// With stretch_ms, if the log has dates: the time of the sample's last row.
+  /// With stretch_ms or periods, if the log has dates: the time of the sample's last row.
   std::vector<std::int64_t> ms = {};
   /// With Derive::Running: see InputRow.
   PackedNumbers series = {}, series_rows = {};
+  SampleMarks marks = {};
+  std::optional<WholeLog> whole_log = {};  ///< none if no board has chosen among the samples
+
+  bool is_marked(std::size_t sample) const {
+    return !marks.is_marked.empty() && marks.is_marked[sample];
+  }
 };
 
 /// Samples of one machine. Bytes stay bytes, so that IDX images need a quarter of the memory of
@@ -101,6 +124,8 @@ class Dataset {
   const SamplePeriods& periods() const { return periods_; }
   const SampleOrigins& origins() const { return origins_; }
   void set_origins(SampleOrigins origins) { origins_ = std::move(origins); }
+  void set_marks(SampleMarks marks) { origins_.marks = std::move(marks); }
+  void set_whole_log(WholeLog log) { origins_.whole_log = std::move(log); }
   /// Replaces the labels and targets; see the constructor.
   void set_answers(std::vector<std::int32_t> labels, std::vector<float> targets);
   void set_notes(DataNotes notes) { notes_ = std::make_shared<const DataNotes>(std::move(notes)); }
@@ -155,6 +180,8 @@ class Dataset {
   /// A copy of the samples `indices` in this order. The list may be empty or contain repetitions;
   /// indices must be valid.
   Dataset pick(std::span<const std::size_t> indices) const;
+  /// Removes the samples for which `is_left_out` is true. Unlike pick(), it needs no second copy.
+  void leave_out(const std::vector<bool>& is_left_out);
 
  private:
   Dataset() = default;
@@ -162,6 +189,7 @@ class Dataset {
                       Batch& batch) const;
   void gather_rows(std::span<const std::size_t> indices, const Normalisation& normalisation,
                    Batch& batch) const;
+  SampleOrigins pick_origins(std::span<const std::size_t> indices) const;
   Status align_columns(const std::vector<std::string>& columns);
   Status align_classes(const std::vector<std::string>& classes);
 

@@ -25,7 +25,7 @@ void move_values(std::vector<T>& values, std::span<const std::size_t> order, std
 }  // namespace
 
 FeatureRows::FeatureRows(Values values, std::size_t width)
-    : values_(std::make_shared<const Values>(std::move(values))), width_(width), size_(0) {
+    : values_(std::make_shared<Values>(std::move(values))), width_(width), size_(0) {
   SIGNET_CHECK(width > 0, "a sample needs at least one feature");
   const std::size_t count = std::visit([](const auto& raw) { return raw.size(); }, *values_);
   SIGNET_CHECK(count % width == 0, "features end inside a sample");
@@ -148,7 +148,7 @@ void FeatureRows::reorder(const std::vector<std::size_t>& order) {
           move_values(raw, order, row);
         },
         moved);
-    values_ = std::make_shared<const Values>(std::move(moved));
+    values_ = std::make_shared<Values>(std::move(moved));
     return;
   }
   std::vector<std::size_t> changed = order;
@@ -176,6 +176,21 @@ FeatureRows FeatureRows::pick(std::span<const std::size_t> indices) const {
   rows.all_ = false;
   rows.size_ = indices.size();
   return rows;
+}
+
+void FeatureRows::leave_out(const std::vector<bool>& is_left_out) {
+  const auto kept =
+      static_cast<std::size_t>(std::count(is_left_out.begin(), is_left_out.end(), false));
+  if (values_.use_count() == 1) {
+    std::visit([&](auto& raw) { erase_rows(raw, is_left_out); }, *values_);
+    size_ = kept;
+    return;
+  }
+  std::vector<std::size_t> indices;
+  indices.reserve(kept);
+  for (std::size_t row = 0; row < size_; ++row)
+    if (!is_left_out[row]) indices.push_back(row);
+  *this = pick(indices);
 }
 
 }  // namespace signet

@@ -33,6 +33,18 @@ struct RowBuffer {
   std::vector<float> floats, row;
 };
 
+/// Removes rows from `values`, which are [is_left_out.size(), width] or empty.
+template <typename T>
+void erase_rows(std::vector<T>& values, const std::vector<bool>& is_left_out) {
+  if (values.empty()) return;
+  const std::size_t width = values.size() / is_left_out.size();
+  std::size_t kept = 0;
+  for (std::size_t row = 0; row < is_left_out.size(); ++row)
+    for (std::size_t i = 0; i < width && !is_left_out[row]; ++i)
+      values[kept++] = values[row * width + i];
+  values.resize(kept);
+}
+
 /// The features of all samples without normalisation: bytes stay bytes, and missing values are NaN.
 /// They are in memory, or in a file from which rows are read on demand.
 class FeatureRows {
@@ -72,13 +84,15 @@ class FeatureRows {
   void reorder(const std::vector<std::size_t>& order);
   /// The rows of `indices`: copies if they are in memory, otherwise references to the file.
   FeatureRows pick(std::span<const std::size_t> indices) const;
+  /// Removes rows; in place, unless a copy of this object shares them.
+  void leave_out(const std::vector<bool>& is_left_out);
 
  private:
   Status read_runs(std::span<const std::size_t> indices, std::span<std::byte> into) const;
   std::size_t row_bytes() const { return width_ * (of_bytes_ ? 1 : sizeof(float)); }
   void put_in_order(RowBuffer& buffer) const;
 
-  std::shared_ptr<const Values> values_;  // copies share them; null with a file
+  std::shared_ptr<Values> values_;  // copies share them; null with a file
   std::size_t width_, size_;
   // For rows in a file:
   std::shared_ptr<const ValueFile> file_;

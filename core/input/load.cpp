@@ -14,6 +14,7 @@
 #include "core/data/array.hpp"
 #include "core/data/levels.hpp"
 #include "core/data/names.hpp"
+#include "core/data/past_errors.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/derived/derived_samples.hpp"
 #include "core/input/features/step.hpp"
@@ -67,7 +68,8 @@ class DatasetBuilder final : public RowSink {
     rows_.samples_expected += usable && row.ends_sample ? 1 : 0;
     if (forecasts_) rows_.forecast->add(row);
     if (reading_.options.selection.newest > 0) note_time(row);
-    if (spec_.series.stretch_ms > 0) note_origin(row);
+    if (spec_.series.stretch_ms > 0 || has_marks_) note_origin(row);
+    if (has_marks_) note_mark(row);
     if (reading_.has_labels()) rows_.labels.push_back(row.label);
     if (targets_count_ > 0) {
       values_.assign(row.targets.begin(), row.targets.end());
@@ -101,6 +103,7 @@ class DatasetBuilder final : public RowSink {
       if (auto done = rows_.forecast->finish(file_); !done) return done.error();
     rows_.forecast.reset();
     Dataset data = *std::move(samples);
+    if (has_marks_) data.set_marks(marks_of_samples(data.size()));
     notes_.label = spec_.label_column;
     notes_.targets = spec_.target_columns;
     notes_.classes_gathered = spec_.gathers_classes;
@@ -169,7 +172,7 @@ class DatasetBuilder final : public RowSink {
     if (row.time && row.time->has_date)
       time_ms_ = row.time->latest_utc_ms(reading_.options.selection.local_offset_ms);
     times_ms_.push_back(time_ms_.value_or(0));
-    is_marked_.push_back(row.time && row.time->has_date && periods_.needs(*row.time));
+    is_needed_.push_back(row.time && row.time->has_date && periods_.needs(*row.time));
   }
 
   /// The same, but whatever the board's time zone is. Rows before the first date have that date.
@@ -179,6 +182,23 @@ class DatasetBuilder final : public RowSink {
     const bool is_dated = row.time && row.time->has_date;
     while (ms.size() < stored_ && (is_dated || !ms.empty()))
       ms.push_back(is_dated ? row.time->latest_utc_ms(0) : ms.back());
+  }
+
+  void note_mark(const InputRow& row) {
+    marks_.is_marked.push_back(row.is_marked);
+    marks_.groups.push_back(group_key(row.group));
+    if (row.time && row.time->has_date) marks_.has_local_times = !row.time->has_offset;
+  }
+
+  SampleMarks marks_of_samples(std::size_t samples) {
+    if (!spec_.series.windows()) return std::move(marks_);
+    SampleMarks marks{.has_local_times = marks_.has_local_times,
+                      .has_replaced_values = marks_.has_replaced_values};
+    for (std::size_t i = 0; i < samples; ++i) {
+      marks.is_marked.push_back(marks_.is_marked[row_of(i)]);
+      marks.groups.push_back(marks_.groups[row_of(i)]);
+    }
+    return marks;
   }
 
   /// The indices of the newest samples and of those that a period needs, in ascending order.
@@ -193,7 +213,7 @@ class DatasetBuilder final : public RowSink {
     std::vector<std::size_t> indices;
     for (; !kept.empty(); kept.pop()) indices.push_back(kept.top().second);
     for (std::size_t i = 0; i < samples; ++i)
-      if (is_marked_[row_of(i)]) indices.push_back(i);
+      if (is_needed_[row_of(i)]) indices.push_back(i);
     std::ranges::sort(indices);
     indices.erase(std::unique(indices.begin(), indices.end()), indices.end());
     return indices;
@@ -215,7 +235,18 @@ class DatasetBuilder final : public RowSink {
     if (!floats_ || shape_.size() != 1) return {};
     std::vector<std::string> names = notes_.columns;
     while (names.size() < shape_[0]) names.push_back("feature " + std::to_string(names.size()));
-    return replace_outliers(spec_.outliers, pass_without_faults(), names, notes_.remarks);
+    return replace_outliers(spec_.outliers, noting_changes(pass_without_faults()), names,
+                            notes_.remarks);
+  }
+
+  FloatPass noting_changes(FloatPass pass) {
+    return [this, pass = std::move(pass)](const auto& visit) {
+      return pass([&](std::span<float> values) {
+        const bool has_changed = visit(values);
+        marks_.has_replaced_values = marks_.has_replaced_values || has_changed;
+        return has_changed;
+      });
+    };
   }
 
   /// The rows of a fault are rare and far from the others, like outliers.
@@ -268,6 +299,7 @@ class DatasetBuilder final : public RowSink {
     PackedNumbers first_rows, labels;
     std::vector<float> targets;
     SamplePeriods periods;
+    SampleOrigins origins;
     for (std::size_t i = 0; i < rows.size(); ++i) {
       const std::size_t row = order.empty() ? i : order[i];
       const SeriesPlace place = rows_.places[row];
@@ -276,6 +308,7 @@ class DatasetBuilder final : public RowSink {
       first_rows.push_back(static_cast<std::int64_t>(i + 1 - length));
       last_rows_.push_back(static_cast<std::int64_t>(row));
       if (period) periods.push_back(*period);
+      if (has_marks_ && !rows_.origins_ms.empty()) origins.ms.push_back(rows_.origins_ms[row]);
       if (!rows_.labels.empty()) labels.push_back(rows_.labels[row]);
       append_floats(forecasts_ ? rows_.forecast->values()
                                : own_targets.subspan(row * targets_count_, targets_count_),
@@ -286,6 +319,7 @@ class DatasetBuilder final : public RowSink {
     Dataset data = Dataset::windows(std::move(rows), length, first_rows.unpack<std::uint32_t>(),
                                     std::move(shape), "", std::move(periods));
     data.set_answers(labels.unpack<std::int32_t>(), std::move(targets));
+    data.set_origins(std::move(origins));
     return data;
   }
 
@@ -315,10 +349,12 @@ class DatasetBuilder final : public RowSink {
   std::optional<RowCollector<float>>& floats_ = rows_.features;
   std::vector<float> values_;
   bool forecasts_ = spec_.series.forecasts() && reading_.options.answers;
+  bool has_marks_ = reading_.has_labels() && takes_labels_from_periods(spec_);
+  SampleMarks marks_;                   // of each row
   PackedNumbers times_ms_, last_rows_;  // of each row, and of each window
   std::optional<std::int64_t> time_ms_;
   PeriodFinder periods_;
-  std::vector<bool> is_marked_;  // like times_ms_; see Period::needs()
+  std::vector<bool> is_needed_;  // like times_ms_; see Period::needs()
   std::optional<Error> first_problem_;
   std::uint64_t expected_, seen_ = 0, unanswered_ = 0, torn_ = 0;
   std::size_t targets_count_ = 0, stored_ = 0;

@@ -58,6 +58,7 @@ struct InputRow {
   bool is_future = false;                         ///< it has values of data.known, but of no target
   bool is_filled = false;   ///< it stands for a missing row of a regular log, and ends no sample
   bool is_reading = false;  ///< it is unreadable, and would only have been part of a mean
+  bool is_marked = false;   ///< a period has given it its label
   // Only if a model is applied:
   bool is_blank = false;     ///< no input has a value, so the row ends no sample
   std::uint64_t digest = 0;  ///< of its group and its inputs, without those from its time

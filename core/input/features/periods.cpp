@@ -99,6 +99,7 @@ class LabelByPeriods final : public PeriodStep {
       known = numbers_.emplace(*period, *number).first;
     }
     row.label = known->second;
+    row.is_marked = *period != nullptr;
     return RowFilter::add(row);
   }
 
