@@ -113,6 +113,16 @@ std::vector<bool> held_sections(const Dataset& rows, std::uint64_t bound, std::s
   return held;
 }
 
+/// `held` has an entry for each row.
+void spare_marked_rows(const Dataset& data, std::vector<bool>& held) {
+  const bool has_windows = data.window_rows() != nullptr;
+  for (std::size_t i = 0; i < data.size(); ++i) {
+    if (!data.origins().is_marked(i)) continue;
+    const std::size_t end = (has_windows ? data.last_row(i) : i) + 1;
+    for (std::size_t row = end - length_of(data); row < end; ++row) held[row] = false;
+  }
+}
+
 /// The training ends before the first row of the samples that are held out.
 HoldoutSplit newest_held(const SamplePeriods& periods, double share) {
   std::vector<std::int64_t> starts(periods.size());
@@ -176,10 +186,11 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
   if (data.derive() == Derive::Statistics) return split_windows(data, share);
   if (!data.periods().empty()) return newest_held(data.periods(), share);
   const Dataset* rows = data.window_rows();
-  const std::vector<bool> held = has_stretches(data) ? held_by_stretches(data, share)
-                                 : rows == nullptr
-                                     ? held_rows(data, bound_of(share))
-                                     : held_sections(*rows, bound_of(share), length_of(data));
+  std::vector<bool> held = has_stretches(data) ? held_by_stretches(data, share)
+                           : rows == nullptr
+                               ? held_rows(data, bound_of(share))
+                               : held_sections(*rows, bound_of(share), length_of(data));
+  spare_marked_rows(data, held);
   split.training.reserve(data.size());
   PackedNumbers section;
   for (std::size_t row = 0; rows != nullptr && row < held.size(); ++row)
@@ -201,7 +212,9 @@ std::string holdout_warning(const Dataset& data, double share) {
     return "data.stretch has no effect, because the rows have no dates, so the result may look too "
            "good; name the time column in data.time_column";
   const std::size_t held = split_holdout(data, share).held.size();
-  const double wanted = share * static_cast<double>(data.size());
+  const std::vector<bool>& is_marked = data.origins().marks.is_marked;
+  const auto marked = std::count(is_marked.begin(), is_marked.end(), true);
+  const double wanted = share * (static_cast<double>(data.size()) - static_cast<double>(marked));
   if (2 * static_cast<double>(held) >= wanted && static_cast<double>(held) <= 2 * wanted) return "";
   return std::to_string(held) + " of " + std::to_string(data.size()) +
          " samples are held out, far from the requested fraction (evaluate.holdout = " +

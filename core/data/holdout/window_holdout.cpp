@@ -107,8 +107,13 @@ class WindowChoice {
 HoldoutSplit split_windows(const Dataset& windows, double share) {
   using namespace window_holdout_detail;
   if (windows.periods().empty()) return {};  // These are test data.
-  const std::vector<bool> held = has_stretches(windows) ? held_by_stretches(windows, share)
-                                                        : WindowChoice(windows, share).choose();
+  std::vector<bool> held = has_stretches(windows) ? held_by_stretches(windows, share)
+                                                  : WindowChoice(windows, share).choose();
+  if (const std::vector<bool>& is_marked = windows.origins().marks.is_marked; !is_marked.empty()) {
+    // A held-out window would take the marked ones that it overlaps out of the training.
+    const std::vector<bool> is_spared = overlapping(windows.periods(), is_marked);
+    for (std::size_t i = 0; i < held.size(); ++i) held[i] = held[i] && !is_spared[i];
+  }
   const std::vector<bool> reveals = overlapping(windows.periods(), held);
   HoldoutSplit split;
   for (std::uint32_t i = 0; i < held.size(); ++i) {
