@@ -22,20 +22,3 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
     set_target_properties(${target} PROPERTIES SIGNET_HEADERS signet_precompiled_cold)
   endforeach()
 endif()
-
-# signet_cold_files(MODULE FOLDER FILE...): files of a fast module that training and predicting do not run for each row.
-# Only packages optimise them for size, because a precompiled header serves only one kind of optimisation.
-function(signet_cold_files module folder)
-  if(CMAKE_BUILD_TYPE STREQUAL "Release" AND SIGNET_BUNDLED AND NOT SIGNET_PRECOMPILED)
-    list(TRANSFORM ARGN PREPEND ${PROJECT_SOURCE_DIR}/${folder}/)
-    set_property(SOURCE ${ARGN} TARGET_DIRECTORY signet_${module} APPEND PROPERTY COMPILE_OPTIONS ${signet_cold_options})
-  endif()
-endfunction()
-
-signet_cold_files(input core/input
-  description.cpp log_order.cpp rotated_logs.cpp sizes.cpp sources.cpp
-  arrays/npy_header.cpp bytes/file_names.cpp bytes/zip.cpp formats/format.cpp media/backbone_file.cpp
-  periods/period_files.cpp periods/period_table.cpp periods/period_times.cpp
-  table/columns.cpp table/header.cpp table/other_files.cpp)
-signet_cold_files(agent_bench agent/bench bench.cpp figures.cpp)
-signet_cold_files(quality core/predict evaluation/verdict.cpp)
