@@ -14,6 +14,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   signet_add_script("tidy: each command of README.md and docs/boards.md is one that the tests of packages and images run"
     guides_test.sh)
   signet_add_script("tidy: no function of ./dev replaces another" functions_test.sh)
+  signet_add_script("tidy: ./dev help fits on a screen, and ./dev help all has each command" help_test.sh)
   signet_add_script("tidy: purging a package deletes the files that its service made, and no others"
     purge_test.sh ${signet_packages_dir} SLOW)
   signet_add_script("tidy: an upgrade restarts the agent, its trainer and its other services, and an installation none"

@@ -91,7 +91,7 @@ run_lint() {
       --since) since=${2:?"./dev lint --since REVISION"} && shift ;;
       --seconds) seconds=${2:?"./dev lint --seconds N"} && shift ;;
       --fresh) arguments=(--fresh "${arguments[@]}") ;;
-      -*) fail_usage "unknown option '$1'; ./dev help lists them" ;;
+      -*) fail_usage "unknown option '$1'; ./dev help all lists them" ;;
       *)
         [[ -d $root/$1 ]] || fail_usage "there is no module '$1' (example: core/vote)"
         arguments+=("$(run_in_root realpath --relative-to=. "$1")")

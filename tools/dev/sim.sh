@@ -143,7 +143,7 @@ run_fuzz() {
       --minutes) minutes=${2:?"./dev fuzz --minutes M"} && shift ;;
       --seconds) seconds=${2:?"./dev fuzz --seconds S"} && shift ;;
       --target) target=${2:?"./dev fuzz --target NAME"} && shift ;;
-      *) fail_usage "unknown option '$1'; ./dev help lists them" ;;
+      *) fail_usage "unknown option '$1'; ./dev help all lists them" ;;
     esac
     shift
   done

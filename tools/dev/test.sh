@@ -55,7 +55,7 @@ test_folder() { # FOLDER [CTEST ARGUMENT...]
   update_suites
   while [[ -z $(suites_below "$folder") ]]; do
     folder=${folder%/*}
-    [[ $folder != tests ]] || fail_usage "${1#tests/} has no tests that ./dev test runs; ./dev help lists the other checks"
+    [[ $folder != tests ]] || fail_usage "${1#tests/} has no tests that ./dev test runs; ./dev help all lists the other checks"
   done
   [[ $folder == "$1" ]] || say "${1#tests/} is tested with $folder"
   build_suites < <(suites_below "$folder")
