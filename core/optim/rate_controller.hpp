@@ -15,6 +15,30 @@
 
 namespace signet {
 
+/// What the agents' votes are the signs of.
+enum class VotesOn {
+  Gradients,
+  ProbedGradients,      ///< of an external model, whose agents also measure its curvature
+  NoisedGradients,      ///< with noise for privacy
+  Changes,              ///< by local steps, which do not measure the sum of equation (1)
+  ChangesWithFeedback,  ///< the same, and later rounds get what a majority leaves out
+};
+
+/// Where x_0, the initial parameters, comes from.
+enum class StartKind {
+  Random,
+  Given,           ///< a model file, which may be trained already
+  GivenWithCarry,  ///< the same, in a run that has a carry or may switch to one
+};
+
+/// Facts about a run that a controller needs before the first round.
+struct RunFacts {
+  double parameter_rms = 0;  ///< root mean square of x_0; 0 if unknown
+  VotesOn votes = VotesOn::Gradients;
+  StartKind start = StartKind::Random;
+  std::size_t agents = 1;  ///< voters in a full round
+};
+
 /// Figures of a round's votes that the rate is computed from: bounded means over the voters, and
 /// the median of the curvatures.
 struct RoundStatistics {
@@ -47,11 +71,9 @@ double local_rate_share(const RateSpec& spec, RoundId round, std::uint64_t round
 class RateController {
  public:
   /// `dimension` is d, the default of the smoothness L; `rounds` is K, the rounds of the job.
-  /// ControllerKind::Paper requires votes on gradients. With `corrects`, Guarded shortens steps
-  /// that are too long for a model with random initial parameters (docs/voting.md).
+  /// ControllerKind::Paper requires votes on gradients.
   static std::unique_ptr<RateController> create(const RateSpec& spec, std::size_t dimension,
-                                                std::uint64_t rounds, const RunFacts& facts = {},
-                                                bool corrects = true);
+                                                std::uint64_t rounds, const RunFacts& facts = {});
   virtual ~RateController() = default;
 
   /// The rate of the round that `statistics` describes: finite and at least 0. Must be called once

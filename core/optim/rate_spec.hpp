@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <variant>
 
 namespace signet {
@@ -15,27 +14,6 @@ enum class ControllerKind {
 
 /// The two estimates of the sum in equation (1); see core/optim/sign_statistics.hpp.
 enum class Statistic { Local, Cross };
-
-/// Facts about a run that a controller needs before the first round.
-struct RunFacts {
-  /// Root mean square of x_0, the initial parameters; 0 if unknown.
-  double parameter_rms = 0;
-  /// True if agents vote on changes by local steps, which do not measure the sum of equation (1).
-  bool votes_on_changes = false;
-  /// True if the coordinator adds what majorities leave out to later rounds. For votes on changes,
-  /// the rate then follows from the sizes of the changes.
-  bool feedback = false;
-  /// Number of voters in a full round.
-  std::size_t agents = 1;
-  /// True if x_0 comes from a model file, and may be trained already.
-  bool given_start = false;
-  /// True if agents add noise to their gradients for privacy.
-  bool noised = false;
-  /// True if agents are asked for RoundStatistics::trainer_curvature.
-  bool probed = false;
-
-  bool operator==(const RunFacts&) const = default;
-};
 
 /// Whether the controller Guarded can rely on the number of rounds.
 enum class Horizon {

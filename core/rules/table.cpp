@@ -5,6 +5,25 @@
 
 namespace signet {
 
+namespace {
+
+VotesOn votes_on(const Job& job) {
+  if (job.privacy.enabled()) return VotesOn::NoisedGradients;
+  if (vote_plan(job).local_steps <= 1)
+    return probes_trainers(job) ? VotesOn::ProbedGradients : VotesOn::Gradients;
+  const bool feedback = std::ranges::any_of(vote_rule_types(), [&](const VoteRuleType* type) {
+    return type->has_feedback && type->used_by(job);
+  });
+  return feedback ? VotesOn::ChangesWithFeedback : VotesOn::Changes;
+}
+
+StartKind start_kind(const Job& job) {
+  if (job.start.empty()) return StartKind::Random;
+  return kCarryRule.used_by(job) ? StartKind::GivenWithCarry : StartKind::Given;
+}
+
+}  // namespace
+
 std::span<const VoteRuleType* const> vote_rule_types() {
   // Rules that count come before those that wrap them. Saved states depend on this order.
   static constexpr std::array kTypes{&kMajorityRule, &kRemainderRule, &kCarryRule,
@@ -53,15 +72,12 @@ std::unique_ptr<VoteEncoder> make_vote_encoder(const Job& job, std::size_t dimen
 }
 
 std::unique_ptr<RateController> make_rate_controller(const Job& job, const Replica& replica) {
-  const bool feedback = std::ranges::any_of(vote_rule_types(), [&](const VoteRuleType* type) {
-    return type->has_feedback && type->used_by(job);
-  });
   return RateController::create(
       job.rate, replica.signs_count(), job.stop.rounds,
-      {root_mean_square(replica.parameters(), replica.frozen()), vote_plan(job).local_steps > 1,
-       feedback, job.round.agents, !job.start.empty() && kCarryRule.used_by(job),
-       job.privacy.enabled(), probes_trainers(job)},
-      job.start.empty());
+      {.parameter_rms = root_mean_square(replica.parameters(), replica.frozen()),
+       .votes = votes_on(job),
+       .start = start_kind(job),
+       .agents = job.round.agents});
 }
 
 }  // namespace signet

@@ -27,7 +27,7 @@ struct VoteRuleType {
                   std::unique_ptr<VoteEncoder>& encoder) = nullptr;
   /// Removes keys of the rule that released agents cannot read. May be null.
   void (*hide_from_agents)(Job& job) = nullptr;
-  bool has_feedback = false;  ///< see RunFacts::feedback
+  bool has_feedback = false;  ///< see VotesOn::ChangesWithFeedback
 };
 
 extern const VoteRuleType kMajorityRule, kRemainderRule, kCarryRule, kLearnedWeightsRule;

@@ -26,8 +26,9 @@ class Centralised final : public BaselineMethod {
         tie_(job.tie),
         zero_(job.training.zero),
         seed_(job.seed),
-        controller_(RateController::create(job.rate, cohort.dimension(), job.stop.rounds,
-                                           {root_mean_square(cohort.initial_parameters()), false})),
+        controller_(RateController::create(
+            job.rate, cohort.dimension(), job.stop.rounds,
+            {.parameter_rms = root_mean_square(cohort.initial_parameters())})),
         tally_(cohort.dimension(), cohort.batch_samples()),
         sum_(cohort.dimension()),
         sign_sum_(cohort.dimension()) {}

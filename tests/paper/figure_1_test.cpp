@@ -96,7 +96,7 @@ TEST_CASE("figure 1: the default rate uses the starting point as well as equatio
   RoundStatistics first;
   first.local = first.cross = 2 * kDimension;
   first.voters = 1;
-  const auto rate = RateController::create(spec, kDimension, kIterations, {2, false});
+  const auto rate = RateController::create(spec, kDimension, kIterations, {.parameter_rms = 2});
   CHECK(step == Approx(double{rate->rate(first)}).epsilon(1e-4));
 }
 

@@ -48,7 +48,7 @@ TEST_CASE("fixed gives one rate", "[core][optim]") {
 TEST_CASE("with a carry, guarded doubles its rate and follows the mean of the estimates",
           "[core][optim]") {
   // p = 0.4 / (2 sqrt(400)) = 0.01; rounds 100 to 199 have neither warm-up nor anneal.
-  auto controller = RateController::create({}, kDimension, kRounds, {0.4});
+  auto controller = RateController::create({}, kDimension, kRounds, {.parameter_rms = 0.4});
   const auto rate = [&](std::uint64_t round, double local) {
     return controller->rate(carried(far_from_minimum(round, local)));
   };
@@ -62,7 +62,7 @@ TEST_CASE("with a carry, the rate of an open run stops falling at round 5,000", 
   RateSpec open;
   open.horizon = Horizon::Open;
   const auto rate = [&](std::uint64_t round) {
-    return RateController::create(open, kDimension, kRounds, {0.4})
+    return RateController::create(open, kDimension, kRounds, {.parameter_rms = 0.4})
         ->rate(carried(far_from_minimum(round, 40)));
   };
   CHECK(rate(4000) > rate(5000));
@@ -71,13 +71,13 @@ TEST_CASE("with a carry, the rate of an open run stops falling at round 5,000", 
 
 TEST_CASE("from a given start, a step of guarded removes a quarter of the loss at most",
           "[core][optim]") {
-  const auto rate = [](bool given_start, double local) {
-    return RateController::create({}, kDimension, kRounds, {0.4, false, false, 4, given_start})
+  const auto rate = [](StartKind start, double local) {
+    return RateController::create({}, kDimension, kRounds, {.parameter_rms = 0.4, .start = start})
         ->rate(statistics(100, local));
   };
-  CHECK(rate(false, 1000) == Approx(0.0125));
-  CHECK(rate(true, 1000) == Approx(0.25 / 1000));
-  CHECK(rate(true, 1) == rate(false, 1));
+  CHECK(rate(StartKind::Random, 1000) == Approx(0.0125));
+  CHECK(rate(StartKind::GivenWithCarry, 1000) == Approx(0.25 / 1000));
+  CHECK(rate(StartKind::GivenWithCarry, 1) == rate(StartKind::Random, 1));
 }
 
 TEST_CASE("guarded shortens a step that is too long for both the parameters and the loss",
@@ -86,7 +86,7 @@ TEST_CASE("guarded shortens a step that is too long for both the parameters and 
   const auto rate = [](double local, double loss) {
     RoundStatistics s = statistics(100, local);
     s.loss = loss;
-    return RateController::create({}, kDimension, kRounds, {0.4})->rate(s);
+    return RateController::create({}, kDimension, kRounds, {.parameter_rms = 0.4})->rate(s);
   };
   CHECK(rate(1000, 1) == Approx(0.0125));
   CHECK(rate(1000, 100) == Approx(100.0 / (2 * 1000)));
@@ -97,17 +97,19 @@ TEST_CASE("guarded shortens a step that is too long for both the parameters and 
 
 TEST_CASE("the longest step of guarded is in proportion to small initial parameters",
           "[core][optim]") {
-  CHECK(RateController::create({}, kDimension, kRounds, {0.08})->rate(statistics(100, 1000)) ==
-        Approx(0.008));
+  CHECK(RateController::create({}, kDimension, kRounds, {.parameter_rms = 0.08})
+            ->rate(statistics(100, 1000)) == Approx(0.008));
 }
 
-TEST_CASE("guarded can leave long steps as they are", "[core][optim]") {
-  const auto controller = RateController::create({}, kDimension, kRounds, {0.4}, false);
+TEST_CASE("guarded leaves long steps from a given start without a carry as they are",
+          "[core][optim]") {
+  const auto controller = RateController::create({}, kDimension, kRounds,
+                                                 {.parameter_rms = 0.4, .start = StartKind::Given});
   CHECK(controller->rate(statistics(100, 1000)) == Approx(0.1));
 }
 
 TEST_CASE("a corrected rate still follows the estimates", "[core][optim]") {
-  auto controller = RateController::create({}, kDimension, kRounds, {0.4});
+  auto controller = RateController::create({}, kDimension, kRounds, {.parameter_rms = 0.4});
   CHECK(controller->rate(carried(statistics(100, 4000))) == Approx(0.0125));
   // The geometric means of the estimates are 1000 and 2000.
   CHECK(controller->rate(carried(statistics(101, 250))) == Approx(0.0125 / 2));
@@ -117,7 +119,7 @@ TEST_CASE("a corrected rate still follows the estimates", "[core][optim]") {
 TEST_CASE("guarded recovers from rounds with huge estimates, and keeps its limit during them",
           "[core][optim]") {
   // p = 0.001; without the huge estimates, the rate is 0.001 too.
-  auto controller = RateController::create({}, kDimension, 40'000, {0.4});
+  auto controller = RateController::create({}, kDimension, 40'000, {.parameter_rms = 0.4});
   double rate = 0;
   for (std::uint64_t k = 0; k < 3000; ++k) {
     rate = double{controller->rate(carried(statistics(k, k / 100 == 5 ? 1e30 : 0.25)))};
@@ -130,7 +132,8 @@ TEST_CASE("guarded recovers from rounds with huge estimates, and keeps its limit
 TEST_CASE("the correction of guarded is saved, and only if there is one", "[core][optim]") {
   for (const Smoothness& smoothness : {Smoothness{ByDimension{}}, Smoothness{BySecant{}}}) {
     const auto create = [&] {
-      return RateController::create({.smoothness = smoothness}, kDimension, kRounds, {0.4});
+      return RateController::create({.smoothness = smoothness}, kDimension, kRounds,
+                                    {.parameter_rms = 0.4});
     };
     const auto first = create(), second = create();
     const Bytes uncorrected = first->state();
@@ -214,7 +217,7 @@ TEST_CASE("guarded is the geometric mean of equation (1) and of a step that fits
 TEST_CASE("guarded gives votes on changes a half cosine that fits x_0", "[core][optim]") {
   RunFacts facts;
   facts.parameter_rms = 0.05;
-  facts.votes_on_changes = true;
+  facts.votes = VotesOn::Changes;
   auto guarded = RateController::create(spec(ControllerKind::Guarded), kDimension, 70, facts);
   for (std::uint64_t k = 0; k < 70; ++k) {
     const double way = (static_cast<double>(k) + 0.5) / 70;
@@ -230,8 +233,8 @@ TEST_CASE("guarded with an open end falls with the root of the rounds and never 
   open.horizon = Horizon::Open;
   RunFacts facts;
   facts.parameter_rms = 0.05;
-  for (const bool changes : {false, true}) {
-    facts.votes_on_changes = changes;
+  for (const VotesOn votes : {VotesOn::Gradients, VotesOn::Changes}) {
+    facts.votes = votes;
     // What K is makes no difference.
     auto guarded = RateController::create(open, kDimension, 7, facts);
     auto other = RateController::create(open, kDimension, 1'000'000, facts);
@@ -243,7 +246,7 @@ TEST_CASE("guarded with an open end falls with the root of the rounds and never 
       if (k == 150) early = rate;
       late = rate;
     }
-    CHECK(late < early / (changes ? 8 : 2.5));
+    CHECK(late < early / (votes == VotesOn::Changes ? 8 : 2.5));
   }
 }
 
@@ -298,13 +301,13 @@ TEST_CASE("a saved state of another size is refused", "[core][optim]") {
 
 TEST_CASE("with feedback, votes on changes move parameters in proportion to the changes",
           "[core][optim]") {
-  RunFacts facts{0.5, true, true};
+  RunFacts facts{.parameter_rms = 0.5, .votes = VotesOn::ChangesWithFeedback};
   auto guarded = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds, facts);
   RoundStatistics round = statistics(3, 7);
   round.change_mean = 0.001;
   round.change_rms = 0.002;
   CHECK(guarded->rate(round) == Approx(0.008));
-  facts.feedback = false;
+  facts.votes = VotesOn::Changes;
   auto without = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds, facts);
   CHECK(without->rate(round) != Approx(0.008));
 }
@@ -312,7 +315,8 @@ TEST_CASE("with feedback, votes on changes move parameters in proportion to the 
 TEST_CASE("the step of changes is limited by the first parameters, also after a restart",
           "[core][optim]") {
   const auto with_rms = [](double rms) {
-    return RateController::create(spec(ControllerKind::Guarded), 10000, 400, {rms, true, true});
+    return RateController::create(spec(ControllerKind::Guarded), 10000, 400,
+                                  {.parameter_rms = rms, .votes = VotesOn::ChangesWithFeedback});
   };
   RoundStatistics round = statistics(3, 7);
   round.change_rms = 1e30;
@@ -331,8 +335,9 @@ TEST_CASE("the step of changes is limited by the first parameters, also after a 
 
 TEST_CASE("a part of the fleet takes its share of the step, but a quarter at least",
           "[core][optim]") {
-  auto guarded = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds,
-                                        {0.5, true, true, 20});
+  auto guarded = RateController::create(
+      spec(ControllerKind::Guarded), kDimension, kRounds,
+      {.parameter_rms = 0.5, .votes = VotesOn::ChangesWithFeedback, .agents = 20});
   const auto rate_with = [&](std::size_t voters) {
     RoundStatistics round = statistics(3, 7);
     round.change_rms = 0.002;
@@ -364,12 +369,13 @@ TEST_CASE("with noised votes, the rate follows the signs that the noise leaves r
           "[core][optim]") {
   // rms / sqrt(K) = 0.02; round 150 has neither warm-up nor anneal.
   const auto rate = [](double mean_square) {
-    const RunFacts facts{.parameter_rms = 0.4, .noised = true};
+    const RunFacts facts{.parameter_rms = 0.4, .votes = VotesOn::NoisedGradients};
     RoundStatistics s = statistics(150, mean_square);
     s.carried = true;
     auto first = RateController::create({}, kDimension, kRounds, facts);
     first->rate(s);
-    auto restarted = RateController::create({}, kDimension, kRounds, {.noised = true});
+    auto restarted =
+        RateController::create({}, kDimension, kRounds, {.votes = VotesOn::NoisedGradients});
     REQUIRE(restarted->restore(first->state()));
     return double{restarted->rate(s)};
   };
@@ -380,8 +386,9 @@ TEST_CASE("with noised votes, the rate follows the signs that the noise leaves r
 }
 
 TEST_CASE("a carry begins at the rate that the model has reached", "[core][optim]") {
-  const auto controller = RateController::create({.smoothness = BySecant{}}, 1000, 400,
-                                                 {.parameter_rms = 1, .probed = true});
+  const auto controller =
+      RateController::create({.smoothness = BySecant{}}, 1000, 400,
+                             {.parameter_rms = 1, .votes = VotesOn::ProbedGradients});
   std::vector<float> rates;
   for (std::uint64_t k = 0; k <= 106; ++k) {
     RoundStatistics s = far_from_minimum(k, k < 100 ? 100 : 1);

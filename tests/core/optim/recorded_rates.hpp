@@ -4,12 +4,9 @@
 
 #include <cstdint>
 
-#include "core/optim/rate_spec.hpp"
+#include "core/optim/rate_controller.hpp"
 
 namespace signet::recorded_rates_test {
-
-enum class VotesOn { Gradients, ProbedGradients, NoisedGradients, Changes, ChangesWithFeedback };
-enum class StartKind { Random, Given, GivenWithCarry };
 
 using enum ControllerKind;
 using enum VotesOn;

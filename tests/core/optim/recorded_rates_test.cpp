@@ -108,39 +108,25 @@ void add_course(const auto& create, const Course& course, Rng& rng, Answers& ans
   }
 }
 
-struct Flags {
-  bool changes = false, feedback = false, given_start = false, noised = false, probed = false;
-  bool corrects = false;
-};
-
-Answers answers_of(ControllerKind kind, const Flags& flags) {
+Answers answers_of(const Record& record) {
   Answers answers;
   Rng rng(9);
   for (const Horizon horizon : {Horizon::Rounds, Horizon::Open})
     for (const Statistic statistic : {Statistic::Local, Statistic::Cross})
       for (const Smoothness& smoothness : {Smoothness{}, Smoothness{250.0}, Smoothness{BySecant{}}})
         for (const Course& course : kCourses) {
-          const RateSpec spec{kind, 0.01, smoothness, statistic, horizon};
+          const RateSpec spec{record.controller, 0.01, smoothness, statistic, horizon};
           const auto create = [&](double rms) {
-            const RunFacts facts{rms,         flags.changes,     flags.feedback,
-                                 kAgents,     flags.given_start, flags.noised,
-                                 flags.probed};
-            return RateController::create(spec, kDimension, course.rounds, facts, flags.corrects);
+            const RunFacts facts{.parameter_rms = rms,
+                                 .votes = record.votes,
+                                 .start = record.start,
+                                 .agents = kAgents};
+            return RateController::create(spec, kDimension, course.rounds, facts);
           };
           add_course(create, course, rng, answers);
           if (&course == kCourses) add_foreign_states(create, answers);
         }
   return answers;
-}
-
-Answers answers_of(const Record& record) {
-  return answers_of(record.controller,
-                    {.changes = record.votes == Changes || record.votes == ChangesWithFeedback,
-                     .feedback = record.votes == ChangesWithFeedback,
-                     .given_start = record.start == GivenWithCarry,
-                     .noised = record.votes == NoisedGradients,
-                     .probed = record.votes == ProbedGradients,
-                     .corrects = record.start == Random});
 }
 
 /// The last bit of these functions depends on the library and the processor.
@@ -168,24 +154,6 @@ TEST_CASE("the rates and saved states equal the recorded ones bit for bit", "[co
     INFO("record " << &record - kRecords);
     CHECK(answers_of(record).bits == record.bits);
   }
-}
-
-TEST_CASE("each combination of flags acts as one of the recorded kinds of run", "[core][optim]") {
-  for (const Record& record : kRecords)
-    for (unsigned set = 0; set < 64; ++set) {
-      const auto has = [&](unsigned flag) { return (set >> flag & 1U) != 0; };
-      const Flags flags{has(0), has(1), has(2), has(3), has(4), has(5)};
-      if (record.controller == Paper && flags.changes) continue;
-      const bool noised = flags.noised && record.controller != Paper;
-      const VotesOn votes = noised          ? NoisedGradients
-                            : flags.changes ? (flags.feedback ? ChangesWithFeedback : Changes)
-                            : flags.probed  ? ProbedGradients
-                                            : Gradients;
-      const StartKind start = flags.given_start ? GivenWithCarry : flags.corrects ? Random : Given;
-      if (votes != record.votes || start != record.start) continue;
-      INFO("record " << &record - kRecords << ", flags " << set);
-      CHECK(answers_of(record.controller, flags).bits == answers_of(record).bits);
-    }
 }
 
 }  // namespace signet::recorded_rates_test

@@ -86,8 +86,8 @@ TEST_CASE("a restored controller remembers the curvature", "[core][optim]") {
     RateSpec spec;
     spec.controller = kind;
     spec.smoothness = BySecant{};
-    auto whole = RateController::create(spec, kUnknowns, kMeasuredRounds, {0.05, false});
-    auto second = RateController::create(spec, kUnknowns, kMeasuredRounds, {0.4, false});
+    auto whole = RateController::create(spec, kUnknowns, kMeasuredRounds, {.parameter_rms = 0.05});
+    auto second = RateController::create(spec, kUnknowns, kMeasuredRounds, {.parameter_rms = 0.4});
     for (std::uint64_t k = 0; k < 90; ++k) whole->rate(measured_round(k));
     const Bytes state = whole->state();
     REQUIRE(second->restore(state));

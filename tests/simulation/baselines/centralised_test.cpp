@@ -143,7 +143,8 @@ TEST_CASE("the default rate of Algorithm 2 uses the starting point as well as eq
   job.rate.controller = ControllerKind::Guarded;
   QuickMethod guarded(job, usual_spec(Method::Centralised));
   const auto rate_with = [&](double rms) {
-    return RateController::create(job.rate, guarded.x().size(), job.stop.rounds, {rms, false})
+    return RateController::create(job.rate, guarded.x().size(), job.stop.rounds,
+                                  {.parameter_rms = rms})
         ->rate(same);
   };
   const double both = double{rate_with(root_mean_square(guarded.x()))};
