@@ -1,6 +1,7 @@
 // Each round moves every parameter by the same distance, the learning rate. Agents estimate how
 // often their signs mismatch those of the true gradient, and a RateController turns these estimates
-// into the round's rate. A Replica applies the step. docs/voting.md has the formulas.
+// into the round's rate. A Replica applies the step. docs/voting.md has the formulas, and
+// controllers/ has a file for each. Begin with paper_rate.hpp, and go on to guarded_rate.cpp.
 #pragma once
 
 #include <cstddef>
@@ -59,12 +60,6 @@ struct RoundStatistics {
   std::optional<double> trainer_curvature = {};
   bool switching = false;  ///< one of the rounds that prepare a carry
 };
-
-/// The share of `training.local_rate` that local steps have in round k = `round` of K = `rounds`,
-/// where the coordinator has feedback. With the controller Guarded it is min(1, 10 / sqrt(K)), and
-/// falls linearly to 0 during the second half of the run; with an open horizon it is
-/// min(1, 5 / sqrt(k + 1)). Other controllers have a schedule of their own, and the share is 1.
-double local_rate_share(const RateSpec& spec, RoundId round, std::uint64_t rounds);
 
 /// Chooses eta_k. Deterministic: the same sequence of statistics gives the same rates, also if the
 /// controller was saved and restored in between.

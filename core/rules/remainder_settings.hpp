@@ -2,6 +2,7 @@
 
 #include "core/base/random.hpp"
 #include "core/job/job.hpp"
+#include "core/optim/rate_parts/schedule.hpp"
 #include "core/rules/vote_rule.hpp"
 #include "core/signs/vote_limit.hpp"
 

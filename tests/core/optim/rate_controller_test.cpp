@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/random.hpp"
+#include "core/optim/rate_parts/schedule.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
