@@ -11,7 +11,7 @@ namespace signet {
 namespace {
 
 // Length of the moving mean in measurements. At one measurement in eight rounds, this is about as
-// long as the memory of GuardedRate.
+// long as the memory of MeasuredRate.
 constexpr double kMemory = 16;
 
 }  // namespace

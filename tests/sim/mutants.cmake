@@ -268,10 +268,10 @@ signet_mutant(carry-unit-shrinks-early "a unit shrinks in every third round"
 [[(round + group) % 4]] [[(round + group) % 3]] formulas)
 signet_mutant(carry-rate-not-doubled "the rate is that of the plain majority"
   core/optim/controllers/guarded_rate.cpp
-[[s.carried ? 2 : 1;]] [[1;]] formulas)
+[[carry_factor(s);]] [[1;]] formulas)
 signet_mutant(rate-not-corrected "steps that are too long for the model are taken in full"
   core/optim/controllers/guarded_rate.cpp
-[[(correction_ * factor]] [[(factor]] formulas)
+[[correction_.value * carry]] [[carry]] formulas)
 signet_mutant(carry-rate-signed "negative estimates lower the rate"
   core/rules/round_statistics.cpp
 [[std::abs(double{voter->vote.local})]] [[double{voter->vote.local}]] formulas)

@@ -1,11 +1,10 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <cstring>
 #include <numbers>
 
+#include "core/optim/rate_parts/constant_rate.hpp"
 #include "core/optim/rate_parts/saved_state.hpp"
 #include "core/optim/rate_parts/schedule.hpp"
 #include "core/optim/rate_parts/usable_rate.hpp"
@@ -20,7 +19,7 @@ namespace signet {
 class NoisedRate final : public RateController {
  public:
   NoisedRate(std::uint64_t rounds, const RunFacts& facts)
-      : rounds_(rounds), rms_(facts.parameter_rms) {}
+      : schedule_(Horizon::Rounds, rounds), rms_(facts.parameter_rms) {}
 
   float rate(const RoundStatistics& s) override {
     seen_ += 1;
@@ -28,31 +27,21 @@ class NoisedRate final : public RateController {
     const double agreement = std::atan(std::sqrt(std::max(excess_, 0.0))) * 2 / std::numbers::pi;
     const double reach = s.carried ? std::clamp(kReach * std::sqrt(agreement), kReachMin, kReachMax)
                                    : kReachOfMajority;
-    const auto total = static_cast<double>(rounds_);
-    const double warm_up = rise(s.round, warm_up_rounds(total));
-    return usable_rate(reach * rms_ / std::sqrt(total) * warm_up * anneal(s.round, rounds_));
+    return usable_rate(constant_rate(reach, rms_, schedule_.length(s)) *
+                       schedule_.warm_up(s.round) * schedule_.anneal(s.round));
   }
 
-  Bytes state() const override {
-    const std::array saved{seen_, excess_, rms_};
-    return to_bytes(std::as_bytes(std::span(saved)));
+  static void layout(auto& self, auto& state) {
+    state.numbers(self.seen_, self.excess_, self.rms_);
   }
-
-  Status restore(ByteView state) override {
-    std::array<double, 3> saved{};
-    if (state.size() != sizeof saved) return wrong_rate_state();
-    std::memcpy(saved.data(), state.data(), sizeof saved);
-    seen_ = saved[0];
-    excess_ = saved[1];
-    rms_ = saved[2];
-    return {};
-  }
+  Bytes state() const override { return write_rate_state(*this); }
+  Status restore(ByteView state) override { return read_rate_state(*this, state); }
 
  private:
   static constexpr double kReach = 13, kReachMin = 1.5, kReachMax = 4;
   static constexpr double kReachOfMajority = 0.5;  // while the units of the carry are searched
 
-  std::uint64_t rounds_;
+  RateSchedule schedule_;
   double rms_;
   double seen_ = 0, excess_ = 0;
 };

@@ -2,21 +2,53 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 
 namespace signet {
 
-double anneal(RoundId round, std::uint64_t rounds) {
-  const auto total = static_cast<double>(std::max<std::uint64_t>(rounds, 1));
-  const double left = total - static_cast<double>(round.value) - 0.5;
-  return std::clamp(left / (total / 2), 0.0, 1.0);
+namespace {
+
+constexpr double kWarmUpShare = 0.1, kWarmUpRoundsMax = 100;
+constexpr double kOpenWarmUpRounds = 20;
+constexpr double kLongWarmUp = 2.5;  // times the usual length
+// With a carry, the rate of an open run falls no further, so that it can follow its data.
+constexpr std::uint64_t kOpenRoundsMax = 5000;
+
+}  // namespace
+
+RateSchedule::RateSchedule(Horizon horizon, std::uint64_t rounds)
+    : horizon_(horizon), rounds_(static_cast<double>(std::max<std::uint64_t>(rounds, 1))) {}
+
+double RateSchedule::length(const RoundStatistics& s) const {
+  if (!is_open()) return rounds_;
+  const std::uint64_t done = s.carried ? std::min(s.round.value, kOpenRoundsMax) : s.round.value;
+  return 2 * (static_cast<double>(done) + kOpenWarmUpRounds);
 }
 
-double rise(RoundId round, double length) {
-  return std::min(1.0, (static_cast<double>(round.value) + 1) / length);
+double RateSchedule::warm_up(RoundId round) const {
+  return rise(round, 1);
 }
 
-double warm_up_rounds(double rounds) {
-  return std::clamp(0.1 * rounds, 1.0, 100.0);
+double RateSchedule::long_warm_up(RoundId round) const {
+  return rise(round, kLongWarmUp);
+}
+
+double RateSchedule::rise(RoundId round, double stretch) const {
+  const double duration =
+      is_open() ? stretch * kOpenWarmUpRounds
+                : std::clamp(kWarmUpShare * (stretch * rounds_), 1.0, kWarmUpRoundsMax);
+  return std::min(1.0, (static_cast<double>(round.value) + 1) / duration);
+}
+
+double RateSchedule::anneal(RoundId round) const {
+  if (is_open()) return 1;
+  const double left = rounds_ - static_cast<double>(round.value) - 0.5;
+  return std::clamp(left / (rounds_ / 2), 0.0, 1.0);
+}
+
+double RateSchedule::cosine(RoundId round) const {
+  const double way = (static_cast<double>(round.value) + 0.5) / rounds_;
+  return (1 + std::cos(std::numbers::pi * std::min(way, 1.0))) / 2;
 }
 
 // 1 / sqrt(K) as in Theorem 1. An open run never anneals, and has half the rate instead.
@@ -27,7 +59,7 @@ double local_rate_share(const RateSpec& spec, RoundId round, std::uint64_t round
     return std::sqrt(kFullRateUpTo / std::max(length, kFullRateUpTo));
   };
   if (spec.horizon == Horizon::Open) return of_length(4 * (static_cast<double>(round.value) + 1));
-  return of_length(static_cast<double>(rounds)) * anneal(round, rounds);
+  return of_length(static_cast<double>(rounds)) * RateSchedule(spec.horizon, rounds).anneal(round);
 }
 
 }  // namespace signet
