@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
-#include <functional>
 #include <utility>
 #include <variant>
 
@@ -20,55 +19,20 @@
 namespace signet {
 namespace levels_detail {
 
+// The rule of level_of(). The percentile is a running value, unless the machine runs more rarely.
+constexpr std::size_t kPercentile = 95;
+constexpr float kFarFactor = 10;  // values this much smaller are rests; larger ones raise doubt
+constexpr std::ptrdiff_t kDoubtfulValuesMin = 10;
+
+// Limits of the time and memory for a long log.
 constexpr std::size_t kSamplesMax = 50'000, kValuesMax = 1'000'000;
-constexpr std::size_t kBlockSamples = 100;  // consecutive ones show how long a machine runs
 
-float quantile(std::span<const float> sorted, double share) {
-  return sorted[static_cast<std::size_t>(share * static_cast<double>(sorted.size() - 1))];
-}
-
-/// The values of a machine that runs, if all others are near zero. The value at the share `top`
-/// must be one of them.
-std::span<const float> running_values(std::span<const float> sorted, double top) {
-  const float low = quantile(sorted, 0.02), high = quantile(sorted, top);
-  if (!(std::abs(low) < high / 10)) return {};
-  const float third = (high - low) / 3;
-  const auto rests_end = std::ranges::lower_bound(sorted, low + third);
-  const std::span<const float> running(std::ranges::upper_bound(sorted, high - third),
-                                       sorted.end());
-  if (running.size() < kGroupMin) return {};
-  const std::size_t between =
-      sorted.size() - running.size() - static_cast<std::size_t>(rests_end - sorted.begin());
-  const bool has_gap = 50 * between < sorted.size() && 4 * between < running.size();
-  // Spikes have all kinds of heights.
-  const bool is_one_state =
-      4 * (quantile(running, 0.75) - quantile(running, 0.25)) < quantile(running, 0.5);
-  return has_gap && is_one_state ? running : std::span<const float>();
-}
-
-/// True if the values from `least` upwards recur, and last longer than single events do.
-bool runs_repeatedly(std::span<const float> values, float least) {
-  std::size_t samples = 0, starts = 0;
-  for (std::size_t i = 0; i < values.size(); ++i) {
-    if (values[i] < least) continue;
-    ++samples;
-    if (i == 0 || values[i - 1] < least) ++starts;
-  }
-  return starts >= 3 && 2 * samples >= 3 * starts;
-}
-
-/// The running state of `values`, if they have one, must be positive.
-void find_level(std::span<const float> values, std::span<const float> sorted, InputLevel& found) {
-  found.level = median_of(std::vector<float>(sorted.begin(), sorted.end()));
-  for (const double top : {0.98, 0.995, 0.999}) {
-    const std::span<const float> running = running_values(sorted, top);
-    if (running.empty()) continue;
-    // A few such values may also be events, or a fault that nobody has marked.
-    const bool are_few = 20 * running.size() < sorted.size();
-    found.runs_rarely = are_few && !runs_repeatedly(values, running.front());
-    if (!found.runs_rarely) found.level = quantile(running, 0.5);
-    return;
-  }
+float percentile_of_sizes(std::vector<float> values) {
+  for (float& value : values) value = std::abs(value);
+  const auto rank = std::uint64_t{values.size() - 1} * kPercentile / 100;
+  const auto place = values.begin() + static_cast<std::ptrdiff_t>(rank);
+  std::ranges::nth_element(values, place);
+  return *place;
 }
 
 std::vector<std::size_t> normal_samples(const Dataset& data, const DataSpec& spec) {
@@ -80,16 +44,14 @@ std::vector<std::size_t> normal_samples(const Dataset& data, const DataSpec& spe
   return samples;
 }
 
-/// About `most` of the samples. Evenly spaced ones could follow the rhythm of a machine.
+/// At most `most` of the samples. Evenly spaced ones could follow the rhythm of a machine.
 std::vector<std::size_t> thinned(std::vector<std::size_t> samples, std::size_t most) {
   if (samples.size() <= most) return samples;
-  const std::size_t block = std::clamp<std::size_t>(most / 100, 1, kBlockSamples);
-  const std::uint64_t blocks = samples.size() / block, taken = most / block;
   std::vector<std::size_t> some;
-  for (std::uint64_t part = 0; part < taken; ++part) {
-    const std::uint64_t from = blocks * part / taken, to = blocks * (part + 1) / taken;
-    const auto first = static_cast<std::size_t>(from + mix(part, 1) % (to - from)) * block;
-    for (std::size_t i = first; i < first + block; ++i) some.push_back(samples[i]);
+  for (std::uint64_t part = 0; part < most; ++part) {
+    const std::uint64_t from = samples.size() * part / most;
+    const std::uint64_t to = samples.size() * (part + 1) / most;
+    some.push_back(samples[static_cast<std::size_t>(from + mix(part, 1) % (to - from))]);
   }
   return some;
 }
@@ -121,18 +83,11 @@ bool is_word_or_time(const std::string& input, const std::vector<std::string>& w
   });
 }
 
-/// True if values of 0 and 1 may have these moments, after rounded().
-bool may_be_switch(double mean, double variance, std::uint64_t samples) {
-  const double rounding = 2 * rounding_share(samples) * std::sqrt(variance);
-  return std::abs(variance - mean * (1 - mean)) <= rounding + variance / 4;
-}
-
-/// True if the input has two values in the whole fleet, as far as one board can tell.
+/// True if the input is 0 or 1 in the whole fleet, as far as one board can tell. The variance of a
+/// switch follows from its mean, which rounded() may have doubled.
 bool is_switch(const InputLevel& own, float fleet_mean, float fleet_deviation) {
-  if (own.has_more_values) return false;
-  if (own.low < own.high) return own.low <= fleet_mean && fleet_mean <= own.high;
   const float variance_of_switch = fleet_mean * (1 - fleet_mean);
-  return (own.low == 0 || own.low == 1) && variance_of_switch > 0 &&
+  return !own.has_more_values && variance_of_switch >= 0 &&
          2 * fleet_deviation * fleet_deviation >= variance_of_switch;
 }
 
@@ -165,22 +120,17 @@ Status check_normal_samples(const Dataset& data, const DataSpec& spec) {
 }
 
 InputLevel level_of(std::vector<float> values) {
+  using namespace levels_detail;
   if (values.empty()) return {.has_more_values = true};
-  std::vector<float> sorted = values;
-  std::ranges::sort(sorted);
-  InputLevel found{.low = sorted.front(), .high = sorted.back()};
-  found.has_more_values = std::ranges::any_of(
-      sorted, [&](float value) { return value != found.low && value != found.high; });
-  // A vacuum, or the current of a battery, is negative while the machine runs.
-  const bool is_negative =
-      -levels_detail::quantile(sorted, 0.001) > levels_detail::quantile(sorted, 0.999);
-  if (is_negative) {
-    std::ranges::transform(values, values.begin(), std::negate());
-    std::ranges::transform(sorted, sorted.begin(), std::negate());
-    std::ranges::reverse(sorted);
-  }
-  levels_detail::find_level(values, sorted, found);
-  if (is_negative) found.level = -found.level.value_or(0);
+  const float high = percentile_of_sizes(values);
+  const auto is_rest = [high](float value) { return std::abs(value) < high / kFarFactor; };
+  const auto is_doubtful = [high](float value) { return std::abs(value) > high * kFarFactor; };
+  InputLevel found;
+  found.has_more_values =
+      std::ranges::any_of(values, [](float value) { return value != 0 && value != 1; });
+  found.runs_rarely = std::ranges::count_if(values, is_doubtful) >= kDoubtfulValuesMin;
+  std::erase_if(values, is_rest);
+  found.level = median_of(std::move(values));
   return found;
 }
 
@@ -207,9 +157,14 @@ std::string levels_warning(const Dataset& data, const DataSpec& spec) {
     if (levels[c].runs_rarely && levels[c].has_more_values) names.push_back(columns[c]);
   if (names.empty()) return "";
   return "the level of " + names_text(names) +
-         " is near zero, because the few other values are single rows or do not recur. If the "
-         "machine runs only in those rows, it will miss the faults of other machines; log it more "
-         "often or for longer";
+         " may be wrong, because a few rows are over ten times as large as the others. The "
+         "machine may run too rarely, and then misses the faults of other machines; it must run in "
+         "over 5 % of the rows. Or those rows may be an unmarked fault, which you should mark";
+}
+
+bool may_be_switch(double mean, double variance, std::uint64_t samples) {
+  const double rounding = 2 * rounding_share(samples) * std::sqrt(variance);
+  return std::abs(variance - mean * (1 - mean)) <= rounding + variance / 4;
 }
 
 void use_spread_within(std::span<const DataSummary> parts, DataSummary& pooled) {
@@ -221,8 +176,7 @@ void use_spread_within(std::span<const DataSummary> parts, DataSummary& pooled) 
         continue;
       samples += static_cast<double>(part.samples);
       squares += static_cast<double>(part.samples) * part.variance[e];
-      is_switch =
-          is_switch && levels_detail::may_be_switch(part.mean[e], part.variance[e], part.samples);
+      is_switch = is_switch && may_be_switch(part.mean[e], part.variance[e], part.samples);
     }
     if (!is_switch) pooled.variance[e] = squares / samples;
   }

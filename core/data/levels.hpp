@@ -25,8 +25,8 @@ std::optional<std::int32_t> label_named(const std::string& name,
 /// samples count as normal.
 Status check_normal_samples(const Dataset& data, const DataSpec& spec);
 
-/// The level of one input, whose values are in the order of time and not NaN. It is their median,
-/// without the rests if the input is either near zero or at one running value.
+/// The level of one input: the median of the `values` that are at least a tenth of their 95th
+/// percentile, both taken by size. Smaller ones are those of a machine at rest. None may be NaN.
 InputLevel level_of(std::vector<float> values);
 
 /// The level of each column in the normal samples, of which large data sets give 50,000 at most.
@@ -36,12 +36,15 @@ std::vector<InputLevel> levels_of(const Dataset& data, const DataSpec& spec);
 /// Names the columns whose level may be that of a machine at rest; "" if there are none.
 std::string levels_warning(const Dataset& data, const DataSpec& spec);
 
+/// True if values of 0 and 1 may have these moments, after rounded().
+bool may_be_switch(double mean, double variance, std::uint64_t samples);
+
 /// Replaces the variances in `pooled` by the spread within its `parts`. Columns of 0 and 1 keep
 /// theirs, because they are not centred.
 void use_spread_within(std::span<const DataSummary> parts, DataSummary& pooled);
 
-/// Replaces the means of `run` by a board's `levels`, which are in the same order. Columns with
-/// two values keep theirs, so that a switch means the same on all boards.
+/// Replaces the means of `run` by a board's `levels`, which are in the same order. Columns of 0
+/// and 1 keep theirs, so that a switch means the same on all boards.
 void use_levels(std::span<const InputLevel> levels, Normalisation& run);
 
 }  // namespace signet

@@ -31,13 +31,61 @@ DataSpec with_normal(const std::string& name) {
   return spec;
 }
 
+/// Checks the level and the absence of a warning, also for a machine with negative readings.
+void check_level(std::vector<float> values, double level, double margin = 0.3) {
+  for (int side = 0; side < 2; ++side) {
+    CHECK(level_in(values) == Approx(level).margin(margin));
+    CHECK_FALSE(level_of(values).runs_rarely);
+    for (float& value : values) value = -value;
+    level = -level;
+  }
+}
+
+TEST_CASE("a level is the median of the values from a tenth of their 95th percentile on",
+          "[core][data]") {
+  // Of these 21 values, the second largest is the percentile.
+  std::vector<float> values{900, 100, 40, 30, 10, 9.9F};
+  values.resize(21, 0.5F);
+  check_level(values, 40, 0);
+  values[4] = 9.9F;
+  check_level(values, 70, 0);
+}
+
 TEST_CASE("the level of a machine is that of its running rows", "[core][data]") {
-  const std::size_t running = GENERATE(1000U, 900U, 500U, 300U, 40U, 20U, 15U, 10U, 4U);
-  std::vector<float> values = readings(20'000, [&](std::size_t i) { return i % 1000 < running; });
-  CHECK(level_in(values) == Approx(20).margin(0.3));
-  CHECK_FALSE(level_of(values).runs_rarely);
-  for (float& value : values) value = -value;
-  CHECK(level_in(values) == Approx(-20).margin(0.3));
+  const std::size_t running = GENERATE(1000U, 900U, 500U, 300U, 60U);
+  check_level(readings(20'000, [&](std::size_t i) { return i % 1000 < running; }), 20);
+}
+
+TEST_CASE("the spike of each start does not become the level", "[core][data]") {
+  const std::size_t cycle = GENERATE(12U, 33U, 130U);
+  std::vector<float> values = readings(10'000, [&](std::size_t i) { return i % cycle < 8; });
+  for (std::size_t i = 0; i < values.size(); i += cycle) values[i] *= 4;
+  check_level(values, 20);
+}
+
+TEST_CASE("minute means of short cycles have the running level", "[core][data]") {
+  const std::size_t stop = GENERATE(7U, 12U, 18U);
+  std::vector<float> values = readings(10'000, [&](std::size_t i) { return i % 20 <= stop; });
+  Rng rng(3);
+  for (std::size_t i = 0; i < values.size(); ++i)
+    if (i % 20 == 0 || i % 20 == stop) values[i] *= static_cast<float>(rng.uniform());
+  check_level(values, 20, 0.5);
+}
+
+TEST_CASE("a machine with three speeds has the level of the middle one, however long it rests",
+          "[core][data]") {
+  const std::size_t running = GENERATE(15U, 45U, 90U);
+  std::vector<float> values = readings(9000, [&](std::size_t i) { return i % 90 < running; });
+  for (std::size_t i = 0; i < values.size(); ++i)
+    values[i] *= 0.6F + 0.4F * static_cast<float>(i % 3);
+  check_level(values, 20);
+}
+
+TEST_CASE("readings on both sides of zero have a level near their middle", "[core][data]") {
+  Rng rng(5);
+  std::vector<float> values(10'000);
+  for (float& value : values) value = static_cast<float>(rng.normal());
+  check_level(values, 0);
 }
 
 TEST_CASE("two states that are both far from zero have their median as the level", "[core][data]") {
@@ -46,17 +94,25 @@ TEST_CASE("two states that are both far from zero have their median as the level
   CHECK(level_in(values) == Approx(50).margin(0.5));
 }
 
-TEST_CASE("spikes and a single episode are no running machine", "[core][data]") {
-  const auto single_rows = level_of(readings(10'000, [](std::size_t i) { return i % 33 == 0; }));
-  CHECK(single_rows.level.value_or(NAN) < 1);
-  CHECK(single_rows.runs_rarely);
-  const auto episode = level_of(readings(10'000, [](std::size_t i) { return i < 100; }));
-  CHECK(episode.level.value_or(NAN) < 1);
-  CHECK(episode.runs_rarely);
-  std::vector<float> bursts = readings(10'000, [](std::size_t i) { return i % 100 < 3; });
-  for (std::size_t i = 0; i < bursts.size(); i += 100)
-    for (std::size_t row = i; row < i + 3; ++row) bursts[row] *= static_cast<float>(1 + i % 7);
-  CHECK(level_in(bursts) < 1);
+TEST_CASE("ten values far above the percentile get a warning, and do not move the level",
+          "[core][data]") {
+  const std::size_t running = GENERATE(9U, 10U, 48U, 480U);
+  const float sign = GENERATE(1.0F, -1.0F);
+  std::vector<float> values = readings(10'000, [&](std::size_t i) { return i < running; });
+  for (float& value : values) value *= sign;
+  CHECK(level_in(values) == Approx(0).margin(0.3));
+  const std::string warning =
+      levels_warning(Dataset({1}, values, {}, {}, {.columns = {"amps"}}), with_normal("normal"));
+  CHECK(warning.empty() == (running < 10));
+  for (const char* part : {"the level of 'amps'", "run too rarely", "an unmarked fault"})
+    CHECK((warning.find(part) != std::string::npos) == (running >= 10));
+}
+
+TEST_CASE("a switch that is rarely on gets no warning", "[core][data]") {
+  std::vector<float> values(20, 1);
+  values.resize(1000, 0);
+  const Dataset data({1}, values, {}, {}, {.columns = {"valve"}});
+  CHECK(levels_warning(data, with_normal("normal")).empty());
 }
 
 TEST_CASE("levels come from the normal samples, and skip missing values and times",
@@ -75,7 +131,7 @@ TEST_CASE("levels come from the normal samples, and skip missing values and time
   spec.series.time_features = {TimeFeature::Hour};
   Normalisation run{{1, 2, 3, 4}, {1, 1, 1, 1}};
   use_levels(levels_of(data, spec), run);
-  CHECK(run.mean == std::vector<float>{48, 5, 3, 4});
+  CHECK(run.mean == std::vector<float>{52.5F, 5, 3, 4});
   CHECK(check_normal_samples(data, spec));
   const Status none = check_normal_samples(data, with_normal("normal"));
   REQUIRE_FALSE(none);
@@ -85,7 +141,7 @@ TEST_CASE("levels come from the normal samples, and skip missing values and time
 
 TEST_CASE("a long log gives its level from a part that does not follow the machine's rhythm",
           "[core][data]") {
-  const Dataset data({1}, readings(500'000, [](std::size_t i) { return i % 1000 >= 990; }), {}, {});
+  const Dataset data({1}, readings(500'000, [](std::size_t i) { return i % 10 == 9; }), {}, {});
   CHECK(levels_of(data, with_normal("normal")).at(0).level.value_or(0) == Approx(20).margin(0.3));
 }
 
@@ -99,7 +155,7 @@ TEST_CASE("the shared scale is the spread within boards, except for a switch", "
   CHECK(pooled.variance[1] == Approx(0.255 * 0.745));
 }
 
-TEST_CASE("a switch means the same on all boards, but a constant reading is centred",
+TEST_CASE("a switch of 0 and 1 means the same on all boards, but other readings are centred",
           "[core][data]") {
   const auto mean_for = [](const std::vector<float>& values, float mean, float deviation) {
     Normalisation run{{mean}, {deviation}};
@@ -109,7 +165,9 @@ TEST_CASE("a switch means the same on all boards, but a constant reading is cent
   };
   CHECK(mean_for({0, 1, 1}, 0.25F, 0.43F) == 0.25F);
   CHECK(mean_for({1, 1, 1}, 0.25F, 0.43F) == 0.25F);
-  CHECK(mean_for({0, 230, 230}, 100, 110) == 100);
+  CHECK(mean_for({0, 1, 1}, 0, 1) == 0);  // the model was begun when no board had it on
+  CHECK(mean_for({0, 1, 1}, 3, 2) == 1);  // a count that is higher on the other boards
+  CHECK(mean_for({0, 35, 35}, 25, 20) == 35);
   CHECK(mean_for({20, 20, 21}, 30, 1) == 20);
   CHECK(mean_for({0, 0, 0}, 0.5F, 0.01F) == 0);
   CHECK(mean_for({7, 7, 7}, 30, 1) == 7);
