@@ -1,6 +1,6 @@
 # The results of a run: its evaluations, which models are written, and what is said about them. No I/O.
 add_library(signet_results STATIC class_findings.cpp export_queue.cpp quality_watch.cpp result_store.cpp round_choice.cpp
-  run_results.cpp run_results_offer.cpp)
+  run_results.cpp run_results_offer.cpp unit_warnings.cpp)
 add_library(signet::results ALIAS signet_results)
 target_link_libraries(signet_results
   PUBLIC signet::control signet::evaluator signet::quality signet::round PRIVATE signet::warnings)

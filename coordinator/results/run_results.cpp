@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "coordinator/results/class_findings.hpp"
+#include "coordinator/results/unit_warnings.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
 #include "core/base/margins.hpp"
@@ -343,7 +344,7 @@ Quality RunResults::with_boards(Quality quality) const {
 }
 
 std::vector<std::string> RunResults::data_warnings() const {
-  std::vector<std::string> texts, fewer;
+  std::vector<std::string> texts = unit_warnings(machine_.job(), machine_.roster()), fewer;
   for (const auto& [name, member] : machine_.roster().members())
     if (const std::uint64_t usual = machine_.awaited_boards().usual_samples(name);
         member.data.samples > 0 && 2 * member.data.samples < usual)

@@ -141,13 +141,38 @@ class Faults(Workbench):
         log = self.simulate("--boards", "boards", "--test", "well.csv", "--rounds", "5")["log"]
         self.assertRegex(log, r"agent barn: its column 'bar' is \d+ times as large")
         self.assertNotIn('"board"', log)
+        self.assertNotIn("five times", log)
         self.assertIn("all test rows are judged by one level", log)
 
-    def test_a_pump_that_runs_in_single_rows_gets_a_warning(self):
-        self.write_fleet({**PUMPS, "well": ((38, 44, 45), 0.005, "jam")})
-        self.assertRegex(self.init("--faults").stderr, "well.csv: the level of 'flow', 'amps', 'bar' is near zero")
-        self.write_fleet({**PUMPS, "well": ((38, 44, 45), 0.01, "jam")})
-        self.assertNotIn("near zero", self.init("--faults").stderr)
+    def test_a_board_in_psi_is_named(self):
+        self.write_fleet({pump: (levels, 1, fault) for pump, (levels, _, fault) in PUMPS.items()})
+        self.init("--faults")
+        self.assertNotIn("five times", self.simulate("--boards", "boards", "--rounds", "5")["log"])
+        rows = log_rows("yard", (34, 48, 37), 1, ["normal"] * 6000 + ["clog"] * 40)
+        self.write_log("boards/yard.csv", ([*row[:3], 14.5 * row[3], row[4]] for row in rows))
+        said = self.signet("simulate", "job.toml", "--boards", "boards", "--rounds", "5")
+        for text in said.stderr, said.stdout:
+            self.assertRegex(" ".join(text.split()), "warning:? The values of 'bar' on 'yard' are at least five times")
+        self.edit_job('normalise = "level"', "")
+        self.assertNotIn("five times", self.simulate("--boards", "boards", "--rounds", "5")["log"])
+
+    def test_pumps_with_one_speed_each_are_no_switches(self):
+        speeds = {"barn": 35, "well": 42, "yard": 50}
+        for pump, (levels, _, fault) in PUMPS.items():
+            rows = log_rows(pump, levels, 0.6, ["normal"] * 3000 + [fault] * 40)
+            self.write_table(f"boards/{pump}.csv", ["time", *COLUMNS, "state", "hertz"],
+                             (row + [speeds[pump] * (row[1] > 5)] for row in rows))
+        self.init("--faults")
+        self.train("--rounds", "5")
+        for pump, speed in speeds.items():
+            self.assertEqual(json.loads(self.card(f"m.{pump}.safetensors")["mean"])[3], speed)
+
+    def test_a_pump_that_runs_rarely_gets_a_warning(self):
+        self.write_fleet({**PUMPS, "well": ((38, 44, 45), 0.03, "jam")})
+        self.assertRegex(self.init("--faults").stderr,
+                         "well.csv: the level of 'flow', 'amps', 'bar' may be wrong.* too rarely.* an unmarked fault")
+        self.write_fleet({**PUMPS, "well": ((38, 44, 45), 0.1, "jam")})
+        self.assertNotIn("may be wrong", self.init("--faults").stderr)
         self.train()
         self.check_answers(self.classes("m.well.safetensors", "well.csv"))
 
