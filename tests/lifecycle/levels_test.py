@@ -11,10 +11,12 @@ import random
 import shutil
 import signal
 import sys
+import time
 from datetime import datetime, timedelta
+from unittest import mock
 
 from processes import wait_for
-from retrained_fleet import labels, write
+from retrained_fleet import content, labels, write
 from retraining_test import FleetCase, main
 
 DAY = 1440
@@ -51,12 +53,12 @@ class Levels(FleetCase):
                     states[day * DAY + 600:day * DAY + 640] = [fault] * 40
             write(self.fleet.log(pump), table(pump, "log", states, self.label))
 
-    def begin(self, keys="", agent=""):
+    def begin(self, keys="", agent="", options=("--label", "state")):
         os.mkdir(self.fleet.path("boards"))
         for pump in TRAINED:
             self.fleet.switch_on(pump, agent)
             shutil.copy(self.fleet.log(pump), self.fleet.path("boards", pump + ".csv"))
-        job = self.fleet.signet("init", "boards", "--name", "j", "--faults", "--label", "state").stdout
+        job = self.fleet.signet("init", "boards", "--name", "j", "--faults", *options).stdout
         write(self.fleet.path("job.toml"), job.replace("[model]\n", "[model]\n" + keys))
 
     def night(self):
@@ -113,6 +115,53 @@ class Levels(FleetCase):
             self.assertEqual(card["deviation"], scale)
             for found, level in zip(json.loads(card["mean"]), PUMPS[pump][0], strict=True):
                 self.assertAlmostEqual(found, level, delta=0.2)
+
+    def test_the_log_from_before_a_repair_teaches_as_a_board_of_its_own(self):
+        """The pumps never rest, so that the repair moves the level by four deviations of the shared scale."""
+        def begin_log(pump, days):
+            write(self.fleet.log(pump), table(pump, "log", ["normal"] * days * DAY, has_labels=False))
+
+        self.enterContext(mock.patch.dict(PUMPS, {pump: (PUMPS[pump][0], 1) for pump in TRAINED}))
+        self.open(keys=True)
+        for pump in "bc":
+            begin_log(pump, 5)
+        write(self.fleet.log("a"), table("a", "log", ["normal"] * 3000 + ["clog"] * 40 + ["normal"] * 3000,
+                                         has_labels=False))
+        write(self.fleet.path("a/data/log.labels"), "from,to,label\n2026-03-03 02:00,2026-03-03 02:40,clog\n")
+        self.begin(options=())
+        self.night()
+        self.check_pumps(TRAINED, "clog")
+
+        os.mkdir(self.fleet.path("a-old"))
+        os.rename(self.fleet.path("a", "data"), self.fleet.path("a-old", "data"))
+        PUMPS["a"] = ((21, 30, 22), 1)
+        begin_log("a", 1)
+        self.fleet.switch_on("a-old")
+        decisions = self.night()
+        self.assertEqual({(model["state"], model["id"]) for model in decisions.values()}, {("current", "2")}, decisions)
+        self.check_pumps(TRAINED, "clog")
+        self.assertEqual(self.fleet.health()["problems"], [])
+
+        for age_days, expected in (4, ["no_new_data"]), (0, []):
+            os.utime(self.fleet.log("a-old"), (time.time() - age_days * 86400,) * 2)
+            self.fleet.switch_off("a-old")
+            self.fleet.switch_on("a-old")
+            wait_for(f"the problems {expected}",
+                     lambda: [one["problem"] for one in self.fleet.health()["problems"]] == expected, 0.05)
+
+    def test_a_board_in_another_unit_is_named_in_the_result_but_needs_no_attention(self):
+        self.enterContext(mock.patch.dict(PUMPS, {pump: (PUMPS[pump][0], 1) for pump in TRAINED}))
+        self.open()
+        self.write_logs(3, {1: ("a", "dry")})
+        header, *rows = (line.split(",") for line in content(self.fleet.log("c")).decode().splitlines())
+        in_psi = [[*row[:3], f"{14.5 * float(row[3]):.1f}", row[4]] for row in rows]
+        write(self.fleet.log("c"), "".join(",".join(row) + "\n" for row in [header, *in_psi]))
+        self.begin()
+        self.night()
+        self.fleet.coordinator.stop(signal.SIGKILL)
+        self.fleet.serve()
+        self.assertIn("The values of 'bar' on 'c' are at least", " ".join(self.fleet.signet("status").stdout.split()))
+        self.assertEqual(self.fleet.health()["problems"], [])
 
     def test_a_restart_in_mid_run_changes_no_bit(self):
         self.open()
