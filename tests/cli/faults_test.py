@@ -138,23 +138,25 @@ class Faults(Workbench):
         self.write_fleet()
         self.init("--faults")
         self.write_fleet({**PUMPS, "barn": ((30, 52, 4100), 1, "leak")})
-        log = self.simulate("--boards", "boards", "--test", "well.csv", "--rounds", "5")["log"]
+        result = self.simulate("--boards", "boards", "--test", "well.csv", "--rounds", "5")
+        log = result["log"]
         self.assertRegex(log, r"agent barn: its column 'bar' is \d+ times as large")
         self.assertNotIn('"board"', log)
-        self.assertNotIn("five times", log)
+        self.assertNotIn("The values of", result["out"])
         self.assertIn("all test rows are judged by one level", log)
 
     def test_a_board_in_psi_is_named(self):
+        def result():
+            return " ".join(self.simulate("--boards", "boards", "--rounds", "5")["out"].split())
+
         self.write_fleet({pump: (levels, 1, fault) for pump, (levels, _, fault) in PUMPS.items()})
         self.init("--faults")
-        self.assertNotIn("five times", self.simulate("--boards", "boards", "--rounds", "5")["log"])
+        self.assertNotIn("five times", result())
         rows = log_rows("yard", (34, 48, 37), 1, ["normal"] * 6000 + ["clog"] * 40)
         self.write_log("boards/yard.csv", ([*row[:3], 14.5 * row[3], row[4]] for row in rows))
-        said = self.signet("simulate", "job.toml", "--boards", "boards", "--rounds", "5")
-        for text in said.stderr, said.stdout:
-            self.assertRegex(" ".join(text.split()), "warning:? The values of 'bar' on 'yard' are at least five times")
+        self.assertIn("The values of 'bar' on 'yard' are at least five times", result())
         self.edit_job('normalise = "level"', "")
-        self.assertNotIn("five times", self.simulate("--boards", "boards", "--rounds", "5")["log"])
+        self.assertNotIn("five times", result())
 
     def test_pumps_with_one_speed_each_are_no_switches(self):
         speeds = {"barn": 35, "well": 42, "yard": 50}
