@@ -183,6 +183,7 @@ void AgentRun::perform_one(LoadData& action) {
 }
 
 void AgentRun::perform_one(UseNormalisation& action) {
+  parts_.model.restore_levels(session_.run(), action.normalisation);
   parts_.model.use(session_.run(), action.normalisation);
   worker_.post([trainer = trainer_, normalisation = std::move(action.normalisation),
                 own_layers = parts_.model.own_layers(*session_.replica(), action.given_start)] {

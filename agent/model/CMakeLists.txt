@@ -7,7 +7,7 @@ target_link_libraries(signet_own_model
 # The model files of the board.
 add_library(signet_agent_model STATIC board_labels.cpp board_models.cpp comparison.cpp decision.cpp
   board_models_mending.cpp held_model.cpp local_layers.cpp measurement.cpp normal_rows.cpp stored_model.cpp
-  model_choice.cpp model_keeper.cpp own_candidate.cpp private_model.cpp unfinished_model.cpp write_queue.cpp)
+  model_choice.cpp model_keeper.cpp own_candidate.cpp private_model.cpp run_levels.cpp unfinished_model.cpp write_queue.cpp)
 add_library(signet::agent_model ALIAS signet_agent_model)
 target_link_libraries(signet_agent_model
   PUBLIC signet::agent_config signet::agent_session signet::export signet::own_model signet::platform

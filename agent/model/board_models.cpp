@@ -206,6 +206,10 @@ std::optional<ModelLabels> BoardModels::current(const std::string& job) const {
   return labels && labels->text("job") == job ? labels : std::nullopt;
 }
 
+std::optional<ModelLabels> BoardModels::in_training(const std::string& job) const {
+  return read_labels(marked_path(job_path(job), kUnusedMark));
+}
+
 std::vector<ModelLabels> BoardModels::in_use() const {
   std::vector<ModelLabels> files;
   for (const std::string& path : list())

@@ -43,6 +43,8 @@ class BoardModels {
 
   /// The model in use of a job; none if there is no readable one.
   std::optional<ModelLabels> current(const std::string& job) const;
+  /// The model that write_unused() has saved; none if there is no readable one.
+  std::optional<ModelLabels> in_training(const std::string& job) const;
   /// NAME.safetensors; none if there is no such copy.
   std::optional<ModelLabels> newest() const;
   /// The model in use of each job.

@@ -9,6 +9,7 @@
 #include "agent/model/board_labels.hpp"
 #include "agent/model/measurement.hpp"
 #include "agent/model/own_candidate.hpp"
+#include "agent/model/run_levels.hpp"
 #include "agent/model/stored_model.hpp"
 #include "agent/session/disclosure.hpp"
 #include "core/base/cause.hpp"
@@ -91,6 +92,8 @@ class Chooser {
       return confirm(*in_use_);
     if (candidate_.forced && !candidate_.new_normal)
       if (auto restored = restore()) return *std::move(restored);
+    if (auto saved = card_with_run_levels(files_, candidate_.job, candidate_.card.run))
+      candidate_.run_levels = std::move(saved->normalisation.mean);
     const auto own = own_candidate(
         candidate_, [this](const Job& job) { return load_normal(job); }, cancelled);
     Choice choice = own || own.error().kind != ErrorKind::Unavailable

@@ -40,6 +40,8 @@ struct Candidate {
   std::function<InputFit(const DataSpec&)> probe = [](const DataSpec&) {
     return InputFit::Unknown;
   };
+  /// The means of card_with_run_levels(), which choose_model() looks up; empty if there are none.
+  std::vector<float> run_levels = {};
 };
 
 struct Choice {

@@ -5,6 +5,7 @@
 
 #include "agent/model/held_model.hpp"
 #include "agent/model/local_layers.hpp"
+#include "agent/model/run_levels.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job_card.hpp"
@@ -109,6 +110,13 @@ void ModelKeeper::use(RunId run, const Normalisation& normalisation) {
   add_data(normalisation, *card_);
   normalisation_ = normalisation;
   if (files_) due_ = Instant();  // look() sets the first deadline
+}
+
+void ModelKeeper::restore_levels(RunId run, Normalisation& normalisation) const {
+  const auto saved = files_ ? card_with_run_levels(*files_, job_, to_hex(run.value)) : std::nullopt;
+  if (!saved) return;
+  std::vector<float> levels = normalisation_of(*saved).mean;
+  if (levels.size() == normalisation.mean.size()) normalisation.mean = std::move(levels);
 }
 
 std::function<std::vector<float>()> ModelKeeper::own_layers(const Replica& replica,

@@ -50,6 +50,8 @@ class ModelKeeper {
   /// Sets the job and the normalisation of the run.
   void begin(const Job& job, const std::string& agent_name);
   void use(RunId run, const Normalisation& normalisation);
+  /// After begin(): puts in the levels with which the board has trained in this run before.
+  void restore_levels(RunId run, Normalisation& normalisation) const;
   /// After use(): returns a function for another thread that calls find_local_layers(); null if the
   /// model has no such layers, or none is stored.
   std::function<std::vector<float>()> own_layers(const Replica& replica, bool given_start) const;

@@ -17,13 +17,16 @@ namespace signet {
 namespace own_candidate_detail {
 
 /// Also sets the card's normalisation if each board has its own.
-Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Job& job,
+Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Candidate& candidate,
                                                    std::shared_ptr<const Dataset> data) {
+  const Job& job = candidate.job;
   auto made = Learner::create(job, "", std::move(data));
   if (!made) return made.error();
   const auto learner = std::make_shared<Learner>(*std::move(made));
   if (card.levels_on_boards) {
     if (auto added = add_own_levels(*learner->data(), card); !added) return added.error();
+    if (candidate.run_levels.size() == card.normalisation.mean.size())
+      card.normalisation.mean = candidate.run_levels;
   } else if (card.scales_on_boards) {
     const DataSummary summary = learner->summary();
     const Normalisation shared = normalisation_of(card);
@@ -95,7 +98,7 @@ Result<OwnCandidate> own_candidate(Candidate& candidate, const LoadSamples& load
   if (external_parameters(job.model) > 0)
     return OwnCandidate{own_model(std::move(card), std::move(candidate.parameters), nullptr)};
   const auto data = load_samples(load, job);
-  const auto in_order = data ? in_order_of(card, job, *data) : data.error();
+  const auto in_order = data ? in_order_of(card, candidate, *data) : data.error();
   if (!in_order) {
     log_info("the data of job '{}' cannot be used: {}", job.name, in_order.error().message);
     auto shared = without_training_data(candidate, in_order.error(), load);

@@ -163,6 +163,36 @@ class Levels(FleetCase):
         self.assertIn("The values of 'bar' on 'c' are at least", " ".join(self.fleet.signet("status").stdout.split()))
         self.assertEqual(self.fleet.health()["problems"], [])
 
+    def test_a_resumed_run_and_its_model_keep_the_levels_that_the_run_began_with(self):
+        def levels():
+            self.assertEqual(self.fleet.decisions()["a"]["state"], "current")
+            return json.loads(labels(self.fleet.model("a"))["mean"])
+
+        def begin_endless_run():
+            self.fleet.await_boards()
+            self.assertEqual(self.fleet.signet("start", "job.toml", "--rounds", "100000000").returncode, 0)
+            wait_for("some rounds", lambda: self.fleet.ask("status")["state"] == "collecting"
+                     and self.fleet.ask("status")["round"] > 100, 0.05)
+
+        self.open()
+        self.write_logs(3, {1: ("b", "clog")})
+        self.begin()
+        self.night()
+        before = levels()
+        begin_endless_run()
+        self.fleet.signet("stop")
+        rounds = json.loads(self.fleet.signet("status", "--json").stdout)["round"]
+        self.fleet.switch_off("a")
+        self.enterContext(mock.patch.dict(PUMPS, a=((21.5, 30, 26), 0.3)))
+        self.write_logs(3, {1: ("b", "clog")})
+        self.fleet.switch_on("a")
+        done = self.fleet.signet("resume", "--rounds", str(rounds + 300))
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        wait_for("the model of the resumed run", lambda: self.fleet.models()["a"]["id"] == "2", 0.05)
+        self.assertEqual(levels(), before)
+        self.night()
+        self.assertAlmostEqual(levels()[0], before[0] + 0.5, delta=0.02)
+
     def test_a_restart_in_mid_run_changes_no_bit(self):
         self.open()
         self.write_logs(5, {1: ("a", "dry"), 3: ("b", "clog")})
