@@ -192,6 +192,8 @@ step_chart_settings() {
   replace_pods 1
   [[ $replaced_pod == coordinator ]] || chart_fail "a setting of the coordinator has replaced the pod of $replaced_pod"
   check_training "after the new settings"
+  run_guide_commands "$(commands_of "$fleet_guide" rollout)"
+  check "the guide's upgrade drops earlier values" grep -q writes_gb_per_day <(in_cluster helm get values signet)
   end_step
 }
 
