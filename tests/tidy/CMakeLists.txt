@@ -27,7 +27,7 @@ if(NOT CMAKE_CROSSCOMPILING)
     signet_add_script("tidy: lint checks all new and changed files, and remembers only those that passed"
       lint_test.sh SLOW)
     signet_add_script("tidy: a version counts commits, and packages of later ones are later for dpkg"
-      version_test.sh)
+      version_test.sh ${PROJECT_BINARY_DIR})
     signet_add_script("tidy: a release has the files of all architectures with checksums, the version of its tag, and small agents"
       release_test.sh)
     signet_add_script("tidy: each group of CI is a job, and fails unless all its steps pass"

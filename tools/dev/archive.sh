@@ -6,7 +6,7 @@
 readonly archive_home=/opt/signet
 
 archive_file() { # ARCH -> path
-  find "$root/build/packages/$1" -name "signet-*-linux-$1.tar.gz" | sort | tail -n 1
+  find "$root/build/packages/$1" -name "signet-*-linux-$1.tar.gz" | sort -V | tail -n 1
 }
 
 libraries_folder() { say "$root/build/sysroot-$1/usr/lib/$(triplet_of "$1")"; } # ARCH

@@ -100,7 +100,7 @@ run_in() (cd "$1" && shift && "$@") # FOLDER COMMAND...
 
 # package_tree, if set, names the sources of another revision.
 package_file() { # ARCH NAME -> path
-  find "${package_tree:-$root}/build/packages/$1" -name "$2_*_$1.deb" | sort | tail -n 1
+  find "${package_tree:-$root}/build/packages/$1" -name "$2_*_$1.deb" | sort -V | tail -n 1
 }
 
 # systemd-analyze wants programs that exist and manual pages that are installed; of an unknown key it

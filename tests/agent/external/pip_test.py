@@ -59,12 +59,17 @@ class Pip(unittest.TestCase):
 
     def test_a_git_url_is_installed_and_upgraded(self):
         from_git = COMMANDS.replace("~/signet/python", f'"git+file://{self.home}/signet#subdirectory=python"')
+        setup = self.home / "signet/python/setup.py"
+        text = setup.read_text()
+        setup.write_text(text.replace(f'SERIES = "{SERIES}"', 'SERIES = "0.9"'))
         self.commit()
         self.shell(from_git)
-        self.expect_installed(f"{SERIES}.1")
-        self.commit()
-        self.shell(from_git.splitlines()[-1])
-        self.expect_installed(f"{SERIES}.2")
+        self.expect_installed("0.9.1")
+        setup.write_text(text)
+        for commits in 2, 3:
+            self.commit()
+            self.shell(from_git.splitlines()[-1])
+            self.expect_installed(f"{SERIES}.{commits}")
 
 
 if __name__ == "__main__":
