@@ -21,7 +21,8 @@ END
 # Only `signet status` explains the options that all questions to the coordinator share.
 # shellcheck disable=SC2016  # Markdown's backticks
 shorten='/^### signet agents/,${/^\| `--state FILE`/{N;N;s/.*--control.*`--json`.*/| `--state`, `--control`, `--json` | as for [status](#signet-status) |/}}'
+no_lists_of_links='/^- \[[a-z-]+\]\(#signet/d'
 for program in cli/signet agent/signet-agent coordinator/signet-coordinator; do
   echo
-  "$build/$program" --generate markdown | sed -E "$shorten"
+  "$build/$program" --generate markdown | sed -E -e "$no_lists_of_links" -e "$shorten" | cat -s
 done
