@@ -24,9 +24,8 @@ struct Directions {
 /// Where one input lies on a board in normal operation; see levels.hpp.
 struct InputLevel {
   std::optional<float> level = {};  ///< none: the input is a word or a time, or has no values
-  float low = 0, high = 0;          ///< of its values
-  bool has_more_values = false;     ///< than these two
-  /// The machine may run in so few samples that `level` is that of its rests.
+  bool has_more_values = false;     ///< than 0 and 1
+  /// A few values are far larger than the others, so `level` may be that of a machine at rest.
   bool runs_rarely = false;
 
   bool operator==(const InputLevel&) const = default;
