@@ -12,6 +12,7 @@
 #include "core/input/stream.hpp"
 #include "core/job/job_card.hpp"
 #include "core/predict/alarms/alarm_list.hpp"
+#include "core/predict/alarms/fault_alarms.hpp"
 #include "core/predict/alarms/threshold.hpp"
 #include "core/predict/answer_stream.hpp"
 #include "core/predict/forecasts/forecast_doubts.hpp"
@@ -52,7 +53,7 @@ class Run final : public SampleSink {
   ExitCode go() {
     const auto threshold = find_threshold(options_, io_, predictor_);
     if (!threshold) return fail(ExitCode::Data, threshold.error());
-    if (options_.alarms && !*threshold)
+    if (options_.alarms && !*threshold && !names_faults(card()))
       return fail(ExitCode::Configuration,
                   {ErrorKind::Missing, "--alarms: the model has no threshold; give --normal FILE"});
     format_.threshold = *threshold;
@@ -75,7 +76,7 @@ class Run final : public SampleSink {
       format_.file = "";
     Status done = stream_samples(spec_, *sources, io_.files, *this);
     if (done && options_.last) done = answer_last();
-    if (done) done = write(alarm_lines(alarms_.finish()));
+    if (done) done = write(alarm_lines(alarms_.finish()) + alarm_lines(faults_.finish()));
     if (!output_ended_) sum_up();  // otherwise the counts cover only a part of the data
     return done || output_ended_ ? code_ : fail(ExitCode::Data, done.error());
   }
@@ -94,6 +95,7 @@ class Run final : public SampleSink {
 
   Status add_unreadable(const std::string& file, const Error& problem) override {
     ++unreadable_;
+    faults_.skip_row();
     // A broken sensor affects all lines, so later warnings come at powers of two only.
     if (unreadable_ < 16 || (unreadable_ & (unreadable_ - 1)) == 0) io_.warn(problem.message);
     code_ = ExitCode::Data;
@@ -104,6 +106,7 @@ class Run final : public SampleSink {
 
   Status add_unusable(const std::string& file, const std::string& why) override {
     unusable_ = why;
+    faults_.skip_row();
     if (format_.file) format_.file = file;
     return has_line_for_each_row() ? write(unreadable_line(card(), format_, why)) : Status();
   }
@@ -137,8 +140,16 @@ class Run final : public SampleSink {
     count(found, places);
     if (format_.file) format_.file = file;
     if (!options_.alarms) return write(prediction_lines(card(), format_, found, places));
-    const auto ended = alarms_.add(found, places);
+    const auto ended =
+        names_faults(card()) ? add_faults(found, places) : alarms_.add(found, places);
     return ended ? write(alarm_lines(*ended)) : ended.error();
+  }
+
+  Result<std::vector<Alarm>> add_faults(const Predictions& found,
+                                        std::span<const SamplePlace> places) {
+    for (std::size_t i = 0; i < places.size(); ++i)
+      if (auto added = faults_.add(places[i], most_likely(found, i)); !added) return added.error();
+    return faults_.take_ended();
   }
 
   Status answer_last() {
@@ -229,6 +240,7 @@ class Run final : public SampleSink {
   PredictionFormat format_;
   AnswerStream stream_;
   AlarmList alarms_{spec_.table.interval_ms};
+  FaultAlarms faults_{card(), spec_.series.step};
   std::optional<KnownTable> known_;
   SamplePlace last_lacking_;
   RecentSamples recent_{options_.last ? samples_for_last(spec_.series, format_.intervals) : 1};
@@ -284,10 +296,12 @@ Status check_options(const PredictOptions& options, const ModelCard& card) {
   if (options.known && card.data.series.known_columns.empty())
     return error_in({options.model}, ErrorKind::Mismatch, "has no inputs that are known in advance",
                     "leave out --known, or train a job made with `signet init --known COLUMN`");
-  if (options.alarms && (card.model.loss != LossKind::Reconstruction ||
-                         !format_named(card.data.format).has_columns()))
-    return error_in({options.model}, ErrorKind::Mismatch, "does not find anomalies in tables",
-                    "leave out --alarms, or train a job made with `signet init --anomalies`");
+  const bool has_alarms = card.model.loss == LossKind::Reconstruction || names_faults(card);
+  if (options.alarms && !(has_alarms && format_named(card.data.format).has_columns()))
+    return error_in({options.model}, ErrorKind::Mismatch,
+                    "does not find anomalies or faults in tables",
+                    "leave out --alarms, or train a job made with `signet init --anomalies` or "
+                    "`--faults`");
   return options.coverage ? check_coverage(card, *options.coverage, options.model) : Status();
 }
 

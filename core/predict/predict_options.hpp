@@ -38,9 +38,10 @@ inline CommandOptions add_predict(CommandParser& parser, PredictArguments& into)
                "Files, folders or patterns, as for training; default: - (standard input)");
   predict.flag("--json", options.json, "Print JSON Lines instead of CSV");
   predict.flag("--last", options.last, "Print only the newest prediction of each group");
-  predict.flag("--alarms", options.alarms,
-               "Print one line for each alarm of an anomaly model, with the times that "
-               "`signet-agent label` takes");
+  predict.flag(
+      "--alarms", options.alarms,
+      "Print one line for each alarm of a model of anomalies or faults, with the times that "
+      "`signet-agent label` takes");
   predict.exclude("--alarms", "--last");
   predict.flag("--probabilities", options.all_probabilities,
                "Print the probability of every class");

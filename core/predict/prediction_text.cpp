@@ -299,9 +299,14 @@ std::vector<Field> curve_fields(const ModelCard& card, std::span<const Series> a
 
 std::vector<Field> alarm_fields(const ModelCard& card, const PredictionFormat& format,
                                 const Alarm& alarm) {
-  std::vector<Field> fields{time_field("from", alarm.from), time_field("to", alarm.to),
-                            number_field("score", alarm.score),
-                            names_field("causes", alarm.causes, format.json)};
+  std::vector<Field> fields{time_field("from", alarm.from), time_field("to", alarm.to)};
+  if (card.model.loss == LossKind::Reconstruction) {
+    fields.push_back(number_field("score", alarm.score));
+    fields.push_back(names_field("causes", alarm.causes, format.json));
+  } else {
+    fields.push_back({"class", alarm.fault, !card.class_names.empty()});
+    fields.push_back({"rows", std::to_string(alarm.rows)});
+  }
   std::string group = card.data.series.group_column;
   if (group.empty()) return fields;
   while (std::ranges::count(fields, group, &Field::name) > 0) group += '_';

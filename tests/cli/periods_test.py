@@ -276,7 +276,8 @@ class Training(Board):
                                                code=4).stderr)
         self.write("later.labels", TABLE)
         self.assertEqual(recall(), given)
-        self.signet("predict", "model.j.safetensors", "later.csv", "--alarms", code=3)
+        alarm = max(self.predict("model.j.safetensors", "later.csv", "--alarms"), key=lambda row: int(row["rows"]))
+        self.assertEqual((alarm["class"], alarm["rows"]), ("clog", "35"))
 
 
 class Alarms(Board):

@@ -7,6 +7,23 @@
 
 namespace signet {
 
+Status check_alarm_time(const SamplePlace& place, bool has_seen_dates) {
+  const bool is_dated = place.time && place.time->has_date;
+  if (!is_dated && !has_seen_dates)
+    return make_error(ErrorKind::Mismatch, "--alarms: no column has the date and time of the rows",
+                      "leave out --alarms to get a line for each row");
+  if (is_dated && place.time->is_ambiguous())
+    return make_error(ErrorKind::Mismatch,
+                      "--alarms: the dates of the rows may have the day or the month first",
+                      "set data.dates in the job, and train again");
+  return {};
+}
+
+WrittenTime end_after(const WrittenTime& last, std::int64_t interval_ms, bool has_fractions) {
+  const std::int64_t tick_ms = has_fractions ? 1 : 1000;
+  return time_after(last, interval_ms > 0 ? interval_ms : tick_ms);
+}
+
 Result<std::vector<Alarm>> AlarmList::add(const Predictions& answers,
                                           std::span<const SamplePlace> places) {
   std::vector<Alarm> ended;
@@ -18,14 +35,7 @@ Result<std::vector<Alarm>> AlarmList::add(const Predictions& answers,
     has_fractions_ = has_fractions_ || (is_dated && place.time->clock_ms % 1000 != 0);
     if (place.begins_series || state.phase == AlarmPhase::End) close(place.group, ended);
     if (!state.is_anomaly) continue;
-    if (!has_dates_)
-      return make_error(ErrorKind::Mismatch,
-                        "--alarms: no column has the date and time of the rows",
-                        "leave out --alarms to get a line for each row");
-    if (is_dated && place.time->is_ambiguous())
-      return make_error(ErrorKind::Mismatch,
-                        "--alarms: the dates of the rows may have the day or the month first",
-                        "set data.dates in the job, and train again");
+    if (auto usable = check_alarm_time(place, has_dates_); !usable) return usable.error();
     if (is_dated) extend(place, answers.errors[i], state);
   }
   return ended;
@@ -52,8 +62,7 @@ void AlarmList::close(const std::string& group, std::vector<Alarm>& ended) {
   auto open = open_.extract(group);
   if (open.empty()) return;
   Alarm& alarm = ended.emplace_back(std::move(open.mapped()));
-  const std::int64_t tick_ms = has_fractions_ ? 1 : 1000;
-  alarm.to = time_after(alarm.to, interval_ms_ > 0 ? interval_ms_ : tick_ms);
+  alarm.to = end_after(alarm.to, interval_ms_, has_fractions_);
 }
 
 }  // namespace signet

@@ -16,19 +16,32 @@ namespace signet {
 /// anomalous one to its last.
 struct Alarm {
   WrittenTime from, to;
-  double score = 0;  ///< the highest one
+  double score = 0;  ///< of an anomaly model: the highest one
   std::vector<std::string> causes = {};
   std::string group = {};
+  // Of a model of faults:
+  std::uint32_t group_key = 0;
+  std::string fault = {};
+  std::uint64_t rows = 0;
+  std::int64_t last_ms = 0;  ///< the time of its last row
+  bool is_answered = false;  ///< a period covers it
 };
 
-/// Collects the alarms of a stream of answers.
+/// For a row of an alarm. Fails with Mismatch if its date is ambiguous, or if it has none and no
+/// earlier row had one either.
+Status check_alarm_time(const SamplePlace& place, bool has_seen_dates);
+
+/// The end of a period whose last row has the time `last`. `interval_ms` is data.interval, or 0.
+/// `has_fractions`: the log has times with fractions of a second.
+WrittenTime end_after(const WrittenTime& last, std::int64_t interval_ms, bool has_fractions);
+
+/// Collects the alarms of an anomaly model.
 class AlarmList {
  public:
   /// `interval_ms` is data.interval, or 0.
   explicit AlarmList(std::int64_t interval_ms) : interval_ms_(interval_ms) {}
 
-  /// Returns the alarms that have ended. Fails with Mismatch at an anomaly whose date is ambiguous,
-  /// or that has no date while no earlier sample had one.
+  /// Returns the alarms that have ended. Fails like check_alarm_time() at an anomaly.
   Result<std::vector<Alarm>> add(const Predictions& answers, std::span<const SamplePlace> places);
   /// The alarms that last at the end of the data.
   std::vector<Alarm> finish();
