@@ -28,6 +28,7 @@
 #include "agent/join/introduce.hpp"
 #include "agent/join/join.hpp"
 #include "agent/label/label.hpp"
+#include "agent/model/later_rows.hpp"
 #include "agent/model/normal_rows.hpp"
 #include "agent/model/stored_model.hpp"
 #include "agent/privacy/board_privacy.hpp"
@@ -135,20 +136,38 @@ BoardData::Filter episode_filter(const BoardModels& files, const Job& job) {
   };
 }
 
+/// Leaves out the unmarked later rows near the alarms of the job's model of faults.
+BoardData::Filter alarm_filter(const LaterRows& later, const Job& job) {
+  return [later, job, logged = 0U](Dataset log) mutable {
+    auto rest = later.training_rows(job, std::move(log));
+    const std::uint32_t percent =
+        rest ? rest->origins().whole_log.value_or(WholeLog()).left_out_percent : 0;
+    if (std::exchange(logged, percent) != percent && percent > 0)
+      log_info(
+          "the training leaves out {} % of the rows, which are unmarked and near alarms of the "
+          "model in use; `signet-agent label` lists the unanswered ones",
+          percent);
+    return rest;
+  };
+}
+
+/// `config` must outlive the factory.
 TrainerFactory trainer_factory(const AgentConfig& config, const std::string& trainer_command,
                                std::shared_ptr<BoardData> kept, BoardPrivacy privacy,
                                Waker& waker) {
   const auto team = std::make_shared<Team>(threads_of(config));
   return [team, kept = std::move(kept), privacy = std::move(privacy), batch = config.batch,
           command = trainer_command, &waker,
-          config](Job job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
+          &config](Job job, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
     if (batch > 0) job.training.batch = batch;
     if (external_parameters(job.model) > 0)
       return external_trainer(job, name, command, config.trainer_socket, waker);
     if (!command.empty())
       log_warning("--trainer is ignored, because job '{}' uses a built-in model", job.name);
     kept->use_path(config.data_path_of(job.name));
-    kept->set_filter(episode_filter(BoardModels(config.model, name), job));
+    const BoardModels files(config.model, name);
+    kept->set_filter(takes_labels_from_periods(job.data) ? alarm_filter({files, config}, job)
+                                                         : episode_filter(files, job));
     if (config.keep.deletes) kept->set_other_jobs(other_jobs(config, job.name, name));
     if (config.data_path_of(job.name).empty())
       return make_error(

@@ -83,6 +83,7 @@ ExitCode AgentDaemon::run() {
   allowance_ = board_.first(steady_now());
   begin_run();
   run_->resume_models(config_.name);
+  offers_.begin(config_.name);
   while (phase_ != Phase::Over) turn();
   offers_.close(steady_now());
   return exit_code_of(run_->ended()->ending);
@@ -106,7 +107,7 @@ void AgentDaemon::turn() {
   look_for_coordinator();
   run_->turn();
   if (const AgentSession& session = run_->session(); session.votes() > 0 && session.job())
-    offers_.measure_in_use(session.run(), *session.job());
+    offers_.take_part(steady_now(), session.run(), *session.job());
   report_status();
   if (phase_ == Phase::Session && run_->ended()) end_session();
   if (phase_ == Phase::Session || run_finished()) offers_.turn(steady_now());
@@ -271,6 +272,8 @@ void AgentDaemon::report_status() {
   if (const Exit why = run_->session().declined().value_or(Exit()); why.text != declined_) {
     declined_ = why.text;
     tell_decline_(exit_code_of(why.ending), declined_);
+    if (const auto& job = run_->session().job(); job && why.ending == Ending::BadData)
+      offers_.look_for_alarms(*job);
   }
   if (service_.listens(steady_now())) service_.say(steady_now(), run_->session().status_line());
   if (steady_now() < next_status_) return;

@@ -150,7 +150,7 @@ Result<Dataset> BoardData::read_anew(const DataSpec& spec) {
 }
 
 Result<Dataset> BoardData::filtered(Result<Dataset> data) {
-  if (data && filter_) data = filter_(*data);
+  if (data && filter_) data = filter_(*std::move(data));
   may_delete_ = may_delete_ && data;
   outdated_ = !data;
   return data;
@@ -178,7 +178,7 @@ void BoardData::use(Dataset data) {
   data_ = std::make_shared<const Dataset>(std::move(data));
   give_back_freed();
   const std::lock_guard lock(shared_mutex_);
-  shared_ = {path_, spec_, filter_ ? nullptr : data_};
+  shared_ = {path_, spec_, !filter_ || data_->origins().whole_log ? data_ : nullptr};
 }
 
 Result<std::shared_ptr<const Dataset>> BoardData::load_beside(const std::string& path,

@@ -43,7 +43,7 @@ class BoardData {
   void set_other_jobs(std::map<std::string, std::string> paths) { other_jobs_ = std::move(paths); }
 
   /// load() and renew() give only the samples that `filter` leaves; all if it is empty.
-  using Filter = std::function<Result<Dataset>(const Dataset&)>;
+  using Filter = std::function<Result<Dataset>(Dataset)>;
   void set_filter(Filter filter);
   /// Frees the data; the next load() reads them again.
   void release();
@@ -53,7 +53,8 @@ class BoardData {
   Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);
 
   /// The data at `path`, without a change of this object or of its files: those of the last load()
-  /// or renew() if they have the same settings and no filter, else a new copy. Fails like load().
+  /// or renew() if they have the same settings, else a new copy without a filter. Filtered data are
+  /// shared only if their SampleOrigins::whole_log shows that. Fails like load().
   Result<std::shared_ptr<const Dataset>> load_beside(const std::string& path,
                                                      const DataSpec& spec) const;
 

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "agent/model/board_labels.hpp"
+#include "agent/model/first_rows_file.hpp"
 #include "agent/model/measurement.hpp"
 #include "agent/model/own_candidate.hpp"
 #include "agent/model/run_levels.hpp"
@@ -121,7 +122,8 @@ class Chooser {
 
   /// A model that the board cannot complete or predict with does not reach the decision.
   Choice judge(const Result<OwnCandidate>& own) {
-    if (const Error& why = own ? own->data_error : own.error(); why.cause == Cause::NoNormalRows)
+    if (const Error& why = own ? own->data_error : own.error();
+        why.cause == Cause::NoNormalRows || why.cause == Cause::UnansweredAlarms)
       return declined(public_data_error(why));
     const InputFit fit = (own && own->data != nullptr) || is_external()
                              ? InputFit::Unknown
@@ -175,7 +177,18 @@ class Chooser {
     return Choice();
   }
 
+  Status note_first_rows(const OwnCandidate& own) const {
+    if (is_first() || !takes_labels_from_periods(candidate_.job.data)) return {};
+    return FirstRowsFile(files_, candidate_.job)
+        .note_taking(parse_run_id(candidate_.card.run),
+                     candidate_.origin == Candidate::Origin::Renewal, own.data.get());
+  }
+
   Status install(const OwnCandidate& own) const {
+    if (auto noted = note_first_rows(own); !noted) {
+      log_warning("the model was not written: {}", noted.error().message);
+      return noted;
+    }
     if (own.reference && !is_first())
       if (auto written = files_.write_reference(own.model, *own.reference); !written) {
         log_warning("the model was not written: {}", written.error().message);

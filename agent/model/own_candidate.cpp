@@ -60,7 +60,9 @@ Result<OwnCandidate> with_levels_of_whole_log(Candidate& candidate, const LoadSa
 Result<OwnCandidate> without_training_data(Candidate& candidate, const Error& why,
                                            const LoadSamples& load) {
   // A log of nothing but faults has no normal level.
-  if (candidate.card.levels_on_boards && why.cause != Cause::NoNormalClass)
+  const bool has_only_faults =
+      why.cause == Cause::NoNormalClass || why.cause == Cause::UnansweredAlarms;
+  if (candidate.card.levels_on_boards && !has_only_faults)
     return with_levels_of_whole_log(candidate, load);
   if (candidate.card.scales_on_boards) return Error{ErrorKind::Mismatch, why.message, why.cause};
   return OwnCandidate{own_model(candidate.card, std::move(candidate.parameters), nullptr)};

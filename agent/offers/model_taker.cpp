@@ -7,6 +7,8 @@
 
 #include "agent/follow/live_error.hpp"
 #include "agent/model/board_labels.hpp"
+#include "agent/model/first_rows_file.hpp"
+#include "agent/model/later_rows.hpp"
 #include "agent/model/measurement.hpp"
 #include "core/base/digest.hpp"
 #include "core/platform/clock.hpp"
@@ -141,8 +143,46 @@ Worker& ModelTaker::worker() {
   return *worker_;
 }
 
-void ModelTaker::measure_in_use(RunId run, const Job& job) {
-  if (!files_ || std::exchange(measured_run_, run) == run) return;
+void ModelTaker::begin(const std::string& agent_name) {
+  if (!load_) return;
+  const BoardModels files(config_.model, agent_name);
+  for (const Job& job : LaterRows(files, config_).jobs_awaiting_log())
+    worker().post([this, files, job]() -> Worker::Completion {
+      // After an error, the next run finds the end.
+      if (const auto log = load_(job)) FirstRowsFile(files, job).find(**log);
+      return [] {};
+    });
+}
+
+void ModelTaker::take_part(Instant now, RunId run, const Job& job) {
+  if (!files_) return;
+  const bool is_new = std::exchange(measured_run_, run) != run;
+  if (is_new && takes_labels_from_periods(job.data))
+    worker().post([files = *files_, job, run]() -> Worker::Completion {
+      FirstRowsFile(files, job).note_training(run);
+      return [] {};
+    });
+  if (is_new) measure_in_use(job);
+  if (!is_new && (now < next_alarms_ || !idle())) return;
+  next_alarms_ = job.rate.horizon == Horizon::Open ? now + config_.model.every : kNever;
+  look_for_alarms(job);
+}
+
+void ModelTaker::look_for_alarms(const Job& job) {
+  if (!files_ || config_.privacy.epsilon_max) return;
+  const auto take = [this, name = job.name](const std::optional<AlarmReport>& alarms) {
+    if (!client_.set_alarms(name, alarms)) return;
+    save_decisions();
+    next_report_ = Instant::min();
+  };
+  if (!takes_labels_from_periods(job.data)) return take(std::nullopt);
+  worker().post([this, take, job, later = LaterRows(*files_, config_)]() -> Worker::Completion {
+    return [take, alarms = later.report(job, load_)] { take(alarms); };
+  });
+}
+
+void ModelTaker::measure_in_use(const Job& job) {
+  SIGNET_CHECK(files_, "the offers have named the agent");
   const auto known = client_.decisions().find(job.name);
   // An anomaly job trains on other rows than those for a result, and they would be read again.
   if (known == client_.decisions().end() || known->second.run == RunId{} || !job.evaluate.holdout ||
@@ -152,7 +192,8 @@ void ModelTaker::measure_in_use(RunId run, const Job& job) {
   worker().post([this, job, files = *files_]() -> Worker::Completion {
     const auto in_use = read_stored(files.current(job.name));
     if (!in_use || is_of_private_job(in_use->labels)) return [] {};
-    const auto now = present_score(job, *in_use, files, load_);
+    const auto now =
+        present_score(job, *in_use, files, LaterRows(files, config_).training_rows_of(load_));
     if (!now) return [] {};
     return [this, name = job.name, of_run = parse_run_id(in_use->labels.run()), now] {
       client_.set_score(name, of_run, now->score, now->loses_to_trivial);
@@ -227,6 +268,7 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   decision.unfit = choice.unfit;
   decision.left_out_percent = choice.left_out.percent;
   decision.stays_unusual = choice.left_out.lasts;
+  decision.alarms = result.alarms;
   client_.decide(std::move(decision));
   save_decisions();
 }
@@ -279,8 +321,10 @@ std::vector<BoardModel> ModelTaker::models() {
     model.unfit = false;
   }
   std::vector<BoardModel> models;
-  for (auto& [job, model] : jobs)
+  for (auto& [job, model] : jobs) {
+    if (config_.privacy.epsilon_max) model.alarms.reset();  // They may be older than the limit.
     if (models.size() < kOfferedJobsMax) models.push_back(std::move(model));
+  }
   return models;
 }
 

@@ -45,9 +45,14 @@ class ModelTaker {
   void turn(Instant now);
   Instant due() const;
 
-  /// Measures the model in use on the data of the job's present run, whose model may be withheld.
-  /// Only the first call for a run counts.
-  void measure_in_use(RunId run, const Job& job);
+  /// At the start of the process: ends the first rows that FirstRowsFile::awaits_log().
+  void begin(const std::string& agent_name);
+  /// The board has voted in `run`. Looks at the model in use with the data of that run, whose own
+  /// model may be withheld. Only the first call for a run counts, unless the run has no planned
+  /// end.
+  void take_part(Instant now, RunId run, const Job& job);
+  /// Renews the report of the job's alarms, as for a run that the board has declined.
+  void look_for_alarms(const Job& job);
 
   /// The agent's part in `run` is over. It should stay as long as waits() is true.
   void leave(Instant now, RunId run);
@@ -61,6 +66,7 @@ class ModelTaker {
 
  private:
   void take_offers(Instant now, ModelOffers offers);
+  void measure_in_use(const Job& job);
   void use_name(const std::string& name);
   void mend_files(const BoardModels& files);
   Worker& worker();
@@ -88,7 +94,7 @@ class ModelTaker {
   std::map<std::string, FileStamp> sound_files_;  // by path
   RunId open_run_, measured_run_;
   std::optional<RunId> left_run_;
-  Instant heard_{}, next_report_ = kNever;
+  Instant heard_{}, next_report_ = kNever, next_alarms_ = kNever;
   std::uint64_t reported_ = 0;  // the digest of the report that the coordinator has
   std::shared_ptr<std::atomic<bool>> cancelled_ = std::make_shared<std::atomic<bool>>(false);
   std::unique_ptr<Worker> worker_;  // null until the first offer

@@ -156,6 +156,13 @@ void OfferClient::set_score(const std::string& job, RunId run, const ModelScore&
   found->second.loses_to_trivial = loses_to_trivial;
 }
 
+bool OfferClient::set_alarms(const std::string& job, const std::optional<AlarmReport>& alarms) {
+  if (!alarms && !decisions_.contains(job)) return false;
+  // A run without a planned end offers no model, so that its job has no decision yet.
+  BoardModel& decision = decisions_.try_emplace(job, BoardModel{job}).first->second;
+  return std::exchange(decision.alarms, alarms) != alarms;
+}
+
 void OfferClient::fail(Instant now, std::string reason) {
   using namespace offer_client_detail;
   SIGNET_CHECK(active_, "an offer was being fetched");

@@ -61,6 +61,9 @@ class OfferClient {
   void set_score(const std::string& job, RunId run, const ModelScore& score,
                  std::optional<bool> loses_to_trivial);
 
+  /// Replaces the alarms of a job that has a model in use. Returns false if they are the same.
+  bool set_alarms(const std::string& job, const std::optional<AlarmReport>& alarms);
+
   const Decisions& decisions() const { return decisions_; }
   /// The failed offers that will be tried again, with the outcome Failed.
   std::vector<BoardModel> failures() const;

@@ -6,6 +6,7 @@
 #include "agent/data/backbone_store.hpp"
 #include "agent/model/board_labels.hpp"
 #include "agent/model/held_model.hpp"
+#include "agent/model/later_rows.hpp"
 #include "agent/model/local_layers.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
@@ -136,7 +137,14 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
     return {{OfferOutcome::Declined,
              "the model needs local layers, but the board did not train any in that run"},
             is_private};
-  return {choose_model(*std::move(candidate), board.files, board.load, cancelled), is_private};
+  const Job of_model = candidate->job;
+  const LaterRows later(board.files, board.config);
+  OfferResult result{choose_model(*std::move(candidate), board.files,
+                                  later.training_rows_of(board.load), cancelled),
+                     is_private};
+  if (!is_private && result.choice.outcome != OfferOutcome::Failed)
+    result.alarms = later.report(of_model, board.load);
+  return result;
 }
 
 }  // namespace signet

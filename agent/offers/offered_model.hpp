@@ -18,7 +18,8 @@ struct OfferResult {
   Choice choice = {};
   /// The coordinator must not learn the choice, not even from a second download.
   bool is_private = false;
-  bool needs_more = false;  ///< of the file; nothing was decided
+  bool needs_more = false;                 ///< of the file; nothing was decided
+  std::optional<AlarmReport> alarms = {};  ///< of the model that is in use afterwards
 };
 
 /// Completes the file from what the board holds, checks its digest, and calls choose_model(). Takes

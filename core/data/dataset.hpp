@@ -50,7 +50,7 @@ class Dataset;
 /// What a board keeps of its whole log when it leaves out the later rows near alarms.
 struct WholeLog {
   std::uint32_t left_out_percent = 0;  ///< of the samples, rounded up
-  /// All samples of the last days; null if they differ from those that a prediction would read.
+  /// The later samples of the last days, also those that are left out, for its report of alarms.
   std::shared_ptr<const Dataset> last_days = {};
 };
 

@@ -7,8 +7,8 @@ signet_add_tests(agent_session
 signet_add_tests(agent_privacy
   SOURCES privacy/audit_test.cpp privacy/budget_test.cpp privacy/causes_test.cpp privacy/clipping_test.cpp privacy/messages_test.cpp
   LINK signet::agent_privacy signet::agent_session signet::board_data signet::platform)
-signet_add_tests(agent_model SOURCES model/adapted_files_test.cpp model/comparison_test.cpp model/model_keeper_test.cpp
-  model/offer_client_test.cpp LINK signet::agent_daemon)
+signet_add_tests(agent_model SOURCES model/adapted_files_test.cpp model/comparison_test.cpp model/later_rows_test.cpp
+  model/model_keeper_test.cpp model/offer_client_test.cpp LINK signet::agent_daemon)
 signet_add_tests(agent_follow SOURCES follow/outage_watch_test.cpp follow/live_error_test.cpp follow/log_reader_test.cpp
   follow/new_files_test.cpp follow/publishing_test.cpp
   LINK signet::agent_follow signet::live_error signet::json)

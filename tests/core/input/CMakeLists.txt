@@ -9,4 +9,5 @@ signet_add_tests(input SOURCES
 signet_add_tests(resampling SOURCES resampling/resampling_test.cpp LINK signet::core_input)
 signet_add_tests(log_files SOURCES log_order_test.cpp LINK signet::core_input)
 signet_add_tests(independent_rows SOURCES independent_rows_test.cpp LINK signet::core_input signet::job ZLIB::ZLIB)
-signet_add_tests(periods SOURCES periods/labelling_test.cpp periods/period_table_test.cpp LINK signet::core_input)
+signet_add_tests(periods SOURCES periods/labelling_test.cpp periods/marked_samples_test.cpp
+  periods/period_table_test.cpp LINK signet::core_input)
