@@ -1,7 +1,7 @@
 # `signet simulate`: its data, its report and the files that it writes.
 add_library(signet_simulate STATIC
-  report.cpp simulate.cpp simulate_comparison.cpp simulate_data.cpp simulate_export.cpp simulate_plot.cpp
-  simulate_trainers.cpp)
+  report.cpp simulate.cpp simulate_comparison.cpp simulate_data.cpp simulate_export.cpp simulate_later_rows.cpp
+  simulate_plot.cpp simulate_trainers.cpp)
 add_library(signet::simulate ALIAS signet_simulate)
 target_link_libraries(signet_simulate
   PUBLIC signet::console signet::simulation

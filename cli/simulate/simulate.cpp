@@ -9,6 +9,7 @@
 #include "cli/simulate/report.hpp"
 #include "cli/simulate/simulate_data.hpp"
 #include "cli/simulate/simulate_export.hpp"
+#include "cli/simulate/simulate_later_rows.hpp"
 #include "cli/simulate/simulate_plot.hpp"
 #include "cli/simulate/simulate_trainers.hpp"
 #include "coordinator/console/progress.hpp"
@@ -323,6 +324,8 @@ ExitCode train(const SimulateCommand& command, const Job& job, const Network& ne
   if (!data) return end_with(ExitCode::Data, data.error());
   if (const auto possible = check_judging(command, job, data->test.has_value()); !possible)
     return end_with(ExitCode::Configuration, about_job(command, possible.error()));
+  if (const auto chosen = leave_out_rows_near_alarms(job, command.job_file, *data); !chosen)
+    return end_with(ExitCode::Data, chosen.error());
   warn_of_small_boards(job, network, data->boards);
   warn_of_odd_holdout(job, data->boards);
   if (command.options.baseline) return train_on(*std::move(data), command, job, network);

@@ -1,0 +1,85 @@
+#include "cli/simulate/simulate_later_rows.hpp"
+
+#include <utility>
+#include <vector>
+
+#include "coordinator/model/given_model.hpp"
+#include "core/base/error.hpp"
+#include "core/input/rotated_logs.hpp"
+#include "core/platform/files/data_files.hpp"
+#include "core/platform/files/files.hpp"
+#include "core/platform/log.hpp"
+#include "core/predict/alarms/fault_alarms.hpp"
+#include "core/predict/alarms/fault_search.hpp"
+#include "core/predict/alarms/quiet_blocks.hpp"
+#include "core/predict/data_figures.hpp"
+#include "core/predict/own_levels.hpp"
+
+namespace signet {
+namespace simulate_later_rows_detail {
+
+/// Gives the card the levels of the first rows, or of all if the log has none of those.
+Status add_levels(const Dataset& log, std::int64_t until_ms, ModelCard& card) {
+  std::vector<std::size_t> indices;
+  for (std::size_t i = 0; i < log.size(); ++i)
+    if (log.origins().ms[i] <= until_ms) indices.push_back(i);
+  Dataset first = indices.size() < kGroupMin ? log : log.pick(indices);
+  Normalisation order;
+  order.columns = card.feature_names;
+  if (auto aligned = first.align(order); !aligned) return aligned;
+  return add_own_levels(first, card);
+}
+
+Result<Dataset> training_rows(const Job& job, TrainedModel model, std::int64_t until_ms,
+                              const std::string& path, Dataset log) {
+  if (job.normalise == Normalise::Level)
+    if (auto added = add_levels(log, until_ms, model.card); !added) return added.error();
+  Predictor predictor(std::move(model));
+  const DataFiles files = machine_files();
+  const auto alarms = read_part(job.data, path, Part::Train, files, [&](const Sources& sources) {
+    return alarms_in_files(predictor, job.data, sources, files, until_ms);
+  });
+  if (!alarms) return alarms.error();
+  const std::vector<bool> is_left_out = samples_near_alarms(log, job.data, {until_ms}, *alarms);
+  log.leave_out(is_left_out);
+  log.set_whole_log({left_out_percent(is_left_out)});
+  if (auto enough = check_rows_left(log, job.data); !enough) return enough.error();
+  return log;
+}
+
+}  // namespace simulate_later_rows_detail
+
+Status leave_out_rows_near_alarms(const Job& job, const std::string& job_file,
+                                  SimulationData& data) {
+  if (job.start.empty() || !takes_labels_from_periods(job.data)) return {};
+  const auto file = read_file(start_path(job, job_file));
+  const auto start = file ? read_shared_model(*file) : file.error();
+  // Other files only give parameters, and their errors are those of the start.
+  if (!start || !names_faults(start->card)) return {};
+  const auto period = start->card.trained_period;
+  if (!period) {
+    log_warning(
+        "the starting model does not say when its training data end, so all unmarked rows count as "
+        "normal; to leave out those near its alarms, start from a board's model file");
+    return {};
+  }
+  for (std::size_t i = 0; i < data.boards.size(); ++i) {
+    SimulatedBoard& board = data.boards[i];
+    if (board.data->size() == 0) continue;
+    // Without --boards, one log was dealt out.
+    const std::string& path = data.paths[data.paths.size() == 1 ? 0 : i].path;
+    auto rest = simulate_later_rows_detail::training_rows(
+        job, finished_model(start->card, start->parameters, nullptr), period->second, path,
+        *board.data);
+    if (!rest) return with_prefix("model.start: board " + board.name + ": ", rest.error());
+    const std::uint32_t percent = rest->origins().whole_log.value_or(WholeLog()).left_out_percent;
+    if (percent > 0)
+      log_info(
+          "{}: {} % of the rows are left out, because they are near alarms of the starting model",
+          board.name, percent);
+    board.data = std::make_shared<const Dataset>(*std::move(rest));
+  }
+  return {};
+}
+
+}  // namespace signet
