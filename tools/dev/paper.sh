@@ -34,6 +34,7 @@ run_paper() { # STUDY [ARGUMENT...]
       ;;
     fleets)
       preset=dev
+      targets=(signet signet-agent signet-coordinator)
       need_packages build dev paper digits
       ;;
     replay)

@@ -13,11 +13,12 @@ from typing import Any
 
 import numpy as np
 
+import fleet_nights
 import output
+from fleet_nights import LABEL, NORMAL, OWNERS
 from shuttle import Table, command
 from study import add_seeds, seeds_of
 
-LABEL, NORMAL = "state", "normal"
 ROWS_MIN = 3  # of a fault on a board, for a recall
 PLAIN, FAULTS = "Signet, plain classifier", "Signet, --faults"
 FOREST, LEVELLED_FOREST = "pooled forest", "pooled forest, same levels"
@@ -29,6 +30,10 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--data", metavar="DIR", required=True, help="a folder of fleets; see docs/results.md")
     parser.add_argument("--window", metavar="ROWS", help="for signet init; the forests are then left out")
     parser.add_argument("--only", metavar="FLEET", action="append", help="only this fleet; may be given again")
+    parser.add_argument("--nights", type=int, metavar="N",
+                        help="instead, play N nights with real daemons, while test rows arrive without labels")
+    parser.add_argument("--owner", choices=OWNERS, action="append",
+                        help="with --nights: who answers no alarms, five a night, or only false ones (all three)")
     parser.add_argument("--quick", action="store_true", help="one seed")
     add_seeds(parser, usual=3, first=1)
 
@@ -103,17 +108,19 @@ class Fleet:
         return {board: forest.predict(inputs(board, rows)) for board, rows in self.test.items()}
 
     def judge(self, answers: Answers) -> Figures:
-        """The recall is a mean over the boards that never had a fault, and then over the faults."""
+        """`answers` are those of the last test rows. The recall is a mean over the boards that never had a fault, and
+        then over the faults."""
+        truth = {board: test[LABEL].to_numpy()[len(test) - len(answers[board]):] for board, test in self.test.items()}
         taught = {board: set(rows[LABEL].dropna()) for board, rows in self.training.items()}
         recalls = []
         for fault in sorted(set().union(*taught.values()) - {NORMAL}):
-            rows = {board: (test[LABEL] == fault).to_numpy() for board, test in self.test.items()}
+            rows = {board: labels == fault for board, labels in truth.items()}
             learners = [board for board in rows if fault not in taught[board] and rows[board].sum() >= ROWS_MIN]
             if learners:
                 recalls.append(np.mean([np.mean(answers[board][rows[board]] == fault) for board in learners]))
         if not recalls:
             output.fail(f"{self.folder}: no test rows have a fault that only other boards have had")
-        normal = [answers[board][(test[LABEL] == NORMAL).to_numpy()] for board, test in self.test.items()]
+        normal = [answers[board][labels == NORMAL] for board, labels in truth.items()]
         return float(np.mean(recalls)), float(np.mean([1000 * np.mean(said != NORMAL) for said in normal if len(said)]))
 
     def measure(self, window: str | None, seed: int) -> dict[str, Figures]:
@@ -124,6 +131,14 @@ class Fleet:
             answers[FOREST] = self.by_forest(cards, False, seed)
             answers[LEVELLED_FOREST] = self.by_forest(cards, True, seed)
         return {method: self.judge(said) for method, said in answers.items()}
+
+    def play(self, owners: list[str], nights: int, seed: int) -> dict[str, Figures]:
+        figures: dict[str, Figures] = {}
+        for owner in owners:
+            answers = fleet_nights.play(self.signet.parents[1], self.training, self.test, owner, nights, seed)
+            figures.setdefault("the first model", self.judge(answers[0]))
+            figures[f"after {nights} nights, owner {owner}"] = self.judge(answers[-1])
+        return figures
 
 
 def find_fleets(data: Path, only: list[str] | None) -> dict[str, list[Path]]:
@@ -138,18 +153,29 @@ def find_fleets(data: Path, only: list[str] | None) -> dict[str, list[Path]]:
 
 
 def run(options: argparse.Namespace) -> tuple[str, dict[str, Any], list[str]]:
-    signet = Path(options.binaries, "cli/signet")
+    if options.nights is not None and (options.nights < 1 or options.window):
+        output.fail("--nights must be at least 1, and cannot be combined with --window")
+    if options.owner and not options.nights:
+        output.fail("--owner needs --nights")
+
+    def measure(case: tuple[Fleet, int]) -> dict[str, Figures]:
+        fleet, seed = case
+        if options.nights:
+            return fleet.play(options.owner or list(OWNERS), options.nights, seed)
+        return fleet.measure(options.window, seed)
+
+    signet = Path(options.binaries, "cli/signet").resolve()
     figures: dict[str, dict[str, Any]] = {}  # by method and fleet
     for name, folders in find_fleets(Path(options.data), options.only).items():
         cases = [(Fleet(folder, signet), seed) for folder in folders for seed in seeds_of(options)]
         with ThreadPoolExecutor(options.processes) as pool:
-            results = list(pool.map(lambda case: case[0].measure(options.window, case[1]), cases))
+            results = list(pool.map(measure, cases))
         for method in results[0]:
             figures.setdefault(method, {})[name] = np.mean([result[method] for result in results], axis=0).tolist()
     for fleets in figures.values():
         fleets["mean"] = np.mean(list(fleets.values()), axis=0).tolist()
     text = "The other boards' recall / false alarms in 1,000 normal rows\n\n" + output.table(
-        ["method", *figures[PLAIN]],
+        ["method", *next(iter(figures.values()))],
         [[method, *(f"{recall:.2f} / {alarms:.1f}" for recall, alarms in fleets.values())]
          for method, fleets in figures.items()])
     output.write_study(options.out, "fleets", text, figures)
