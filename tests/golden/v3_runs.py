@@ -76,6 +76,7 @@ def saved_runs(scene: Scene) -> dict[str, Any]:
     (listed,) = scene.ask("runs")
     (detailed,) = scene.ask("runs", *(run["id"] for run in listed["runs"]))
     for run in listed["runs"] + detailed["runs"]:
-        run["state_file"] = str((scene.folder / run["state_file"]).relative_to(scene.folder))
+        if run["state_file"]:  # A run that ends before its first round has none.
+            run["state_file"] = str((scene.folder / run["state_file"]).relative_to(scene.folder))
     return {"list": listed, "details": detailed, "status": scene.ask("status"),
-            "states": {run["id"]: scene.saved_run(run["state_file"]) for run in listed["runs"]}}
+            "states": {run["id"]: scene.saved_run(run["state_file"]) for run in listed["runs"] if run["state_file"]}}

@@ -6,16 +6,15 @@ import re
 import shutil
 import subprocess
 import sys
-import time
 from pathlib import Path
 
 from scene import BOARDS, Programs, Scene, wait_for
+from v10_runs import CLOG, PERIODS, ROWS, predictions, rows_of
 from v3_runs import saved_runs
 from v4_fleet import serve_with_keys, stop
 from v5_models import Kind
 from v5_runs import retrain, serve_boards
 
-DATA = Path(__file__).resolve().parent / "v7/data"
 PLACE = Path("/tmp/signet-golden")  # State files contain the paths of their models.
 
 
@@ -45,37 +44,34 @@ def enrol(scene: Scene, board: str) -> None:
                    cwd=scene.folder / board, env=scene.environment, check=True, capture_output=True)
 
 
+def write_data(folder: Path) -> None:
+    folder.mkdir()
+    for board in BOARDS:
+        clogged = CLOG if board == "garage" else range(0)
+        (folder / f"{board}.csv").write_text("time,flow,bar\n" + rows_of(board, range(ROWS), clogged))
+        (folder / f"{board}-later.csv").write_text(
+            "time,flow,bar\n" + rows_of(board, range(5000, 5020), range(5010, 5020)))
+    (folder / "garage.labels").write_text(PERIODS)
+
+
 def make_history(scene: Scene) -> None:
     """The runs that README.md lists."""
-    for name, options, wait_s in (("states", "--label state", 5), ("level", "--target a --ignore state", 5),
-                                  ("trial", "--label state", 600)):
-        job = small_job(scene, name, Kind("garage.csv", options), len(BOARDS))
-        (scene.folder / f"{name}.toml").write_text(f"round.wait_s = {wait_s}\n{job}")
+    (scene.folder / "pumps.toml").write_text(small_job(scene, "pumps", Kind("garage.csv", "--faults"), len(BOARDS)))
+    table = scene.folder / "garage.labels"
+    table.unlink()
     agents = serve_boards(scene, *BOARDS)
-    assert scene.run("start", "states.toml", "--wait", "--overdue-after", "8d").returncode == 0
-    assert retrain(scene, "level.toml") == 0
-    log = scene.folder / "garage.csv"
-    log.write_text(re.sub(r"(?m)(\d)(,\w+)$", r"\1e4\2", log.read_text()))
-    assert retrain(scene, "level.toml") == 0
-    shutil.copy(DATA / log.name, log)
+    assert retrain(scene, "pumps.toml") == 0
+    table.write_text(PERIODS)
+    assert retrain(scene, "pumps.toml") == 0
+    scene.signet("start", "pumps.toml", "--rounds", "100000")
+    wait_for(lambda: (scene.ask("status")[0]["round"] or 0) > 20, "some rounds")
+    scene.signet("stop")
+    wait_for(lambda: scene.ask("runs", "3")[0]["runs"][0]["state"] == "stopped", "the stop")
     stop(*agents)
-
-    config, hour = scene.folder / "cellar/agent.toml", (time.localtime().tm_hour + 12) % 24
-    usual = config.read_text()
-    config.write_text(f'{usual}hours = "{hour:02}:00-{hour:02}:30"\n')
-    agents = serve_boards(scene, *BOARDS)
-    scene.signet("start", "trial.toml")
-    wait_for(lambda: scene.ask("status")[0]["state"] == "collecting", "the first round")
-    scene.signet("forget", "--job", "trial", "cellar")
-    wait_for(lambda: scene.ask("status")[0]["state"] == "done", "the end of the run")
-    scene.signet("retire", "trial")
-    assert retrain(scene, "states.toml") == 12
-    stop(*agents)
-    config.write_text(usual)
 
 
 def write_fleet(programs: Programs, folder: Path) -> None:
-    with new_scene(programs, DATA) as scene:
+    with new_scene(programs, folder / "data") as scene:
         coordinator = serve_with_keys(scene)
         for board in BOARDS:
             enrol(scene, board)
@@ -86,18 +82,20 @@ def write_fleet(programs: Programs, folder: Path) -> None:
             shutil.copy(scene.folder / name, folder / "serve")
         for board in BOARDS:
             shutil.copytree(scene.folder / board, folder / "boards" / board)
-    with new_scene(programs, DATA, folder / "serve", folder / "boards") as scene:
+    with new_scene(programs, folder / "data", folder / "serve", folder / "boards") as scene:
         runs = saved_runs(scene)
         serve_with_keys(scene)
         status = scene.ask("status")[0]
         write_json(folder / "serve/answers.json",
                    {"runs": runs, "status": {key: status[key] for key in ("jobs", "retired_jobs")},
-                    "models": scene.ask("models")[0], "agents": scene.ask("agents")[0]})
+                    "models": scene.ask("models")[0], "agents": scene.ask("agents")[0],
+                    "predictions": predictions(scene)})
 
 
 def main() -> None:
     folder, *paths = (Path(argument).resolve() for argument in sys.argv[1:])
     programs = Programs(*map(str, paths))
+    write_data(folder / "data")
     write_fleet(programs, folder)
 
 

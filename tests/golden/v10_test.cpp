@@ -1,0 +1,35 @@
+// The results and the deployments of version 10. v10_runs_test.py serves its fleet.
+#include <filesystem>
+#include <string>
+
+#include "coordinator/control/saved_deployments.hpp"
+#include "coordinator/control/saved_quality.hpp"
+#include "coordinator/store/store.hpp"
+#include "tests/core/platform/temporary_folder.hpp"
+#include "tests/golden/golden_files.hpp"
+#include "tests/golden/saved_json.hpp"
+#include "tests/support/catch.hpp"
+
+namespace signet::test::v10 {
+
+using golden::check_nothing_is_lost;
+using golden::value_of;
+
+TEST_CASE("the result of a job for faults of version 10 is read whole", "[golden][store]") {
+  const TemporaryFolder folder;  // Opening a store may change it.
+  std::filesystem::copy_file(golden_file("v10/serve/runs/2/pumps.signet"), folder / "state");
+  const auto store = value_of(Store::open(folder / "state", Durability::Round));
+  const Bytes before = value_of(store->blob(Blob::Quality));
+  REQUIRE_FALSE(before.empty());
+  const Bytes now = pack_quality(value_of(unpack_quality(before)));
+  check_nothing_is_lost(parse_json(to_text(now)), parse_json(to_text(before)));
+}
+
+TEST_CASE("the deployments of version 10 are read whole", "[golden][store]") {
+  const std::string before = to_text(golden_bytes("v10/serve/signet.deployments"));
+  REQUIRE(before.find("(periods)") != std::string::npos);
+  check_nothing_is_lost(parse_json(deployments_text(value_of(read_deployments(before)))),
+                        parse_json(before));
+}
+
+}  // namespace signet::test::v10
