@@ -6,6 +6,7 @@
 #include "core/data/names.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/table/csv_table.hpp"
+#include "core/input/table/numbered_columns.hpp"
 
 namespace signet {
 namespace examined_files_detail {

@@ -17,6 +17,7 @@
 #include "core/data/names.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/table/date_order.hpp"
+#include "core/input/table/numbered_columns.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/reading_times.hpp"
 #include "core/input/table/table.hpp"

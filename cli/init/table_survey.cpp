@@ -22,24 +22,12 @@ constexpr std::size_t kBytesMax = std::size_t{64} << 20, kRowsLeast = 4;
 constexpr std::size_t kCellBytesMax = kCategoryWordBytesMax + 8;  // still too long for a word
 constexpr std::size_t kJudgedCells = 1000;  // that decide the kind of a column
 
-Status check_start(const Source& source, const DataSpec& spec, const Cells& named,
-                   const DataFiles& files) {
-  auto bytes = ByteStream::open(source.path, files);
-  if (!bytes) return bytes.error();
-  Reading reading{spec, files, {.several = true, .named_columns = named}};
-  const auto start = open_table(reading, *bytes)->read_start();
-  return start ? Status() : start.error();
-}
-
-std::size_t width_with(char separator, std::string_view text) {
-  CsvReader reader(separator, "", separator == ' ');
-  reader.feed(text);
-  std::vector<TableLine> lines;
-  CsvRecord record;
-  for (auto more = reader.next(record); more && *more && lines.size() < kFirstLines;
-       more = reader.next(record))
-    if (!record.fields.empty()) lines.push_back({0, {record.fields.begin(), record.fields.end()}});
-  return usual_width(lines);
+/// pandas writes its index, which may be the time, into a first column without a name.
+bool begins_with_dates(const TableStart& start) {
+  std::vector<std::string_view> cells;
+  for (const TableLine& line : start.below)
+    if (!line.cells.empty()) cells.emplace_back(line.cells[0]);
+  return column_content("", cells, DateOrder::Unknown).has_date;
 }
 
 class Collector {
@@ -74,14 +62,14 @@ class Collector {
     const auto found = start ? find_columns(reading, *start) : start.error();
     if (!found) return found.error();
     survey_.file_starts.push_back(survey_.rows);
-    use_columns(*found);
+    use_columns(*found, begins_with_dates(*start));
     const Status read =
         table->read_records([&](const CsvRecord& r) { return add(r); }, [] { return Status(); });
     return is_full_ ? Status() : read;
   }
 
   /// Repeated names get numbers, and files may differ in letter case, as for features.
-  void use_columns(const TableColumns& found) {
+  void use_columns(const TableColumns& found, bool keeps_first) {
     page_ = found.page;
     places_.clear();
     names_.clear();
@@ -91,7 +79,8 @@ class Collector {
       const std::size_t again = repetitions[column.name]++;
       const std::string name = column.name + (again > 0 ? "." + std::to_string(again) : "");
       const bool named = !column.name.empty() && !column.name.starts_with("Unnamed: ");
-      places_.push_back(named ? place_of(name, spellings[lower_case(name)]++) : kNone);
+      const bool is_kept = named || (keeps_first && places_.empty());
+      places_.push_back(is_kept ? place_of(name, spellings[lower_case(name)]++) : kNone);
     }
     while (!places_.empty() && places_.back() == kNone) places_.pop_back();
   }
@@ -316,6 +305,7 @@ std::vector<std::string> names_ending_with(const std::vector<std::string>& names
 
 std::optional<std::size_t> find_name(const std::vector<std::string>& names,
                                      const std::string& text) {
+  if (text.empty()) return std::nullopt;
   auto at = std::ranges::find(names, text);
   if (at == names.end()) at = std::ranges::find(names, lower_case(text), lower_case);
   if (at == names.end())
@@ -323,19 +313,6 @@ std::optional<std::size_t> find_name(const std::vector<std::string>& names,
       at = std::ranges::find(names, ending.front());
   if (at == names.end()) return std::nullopt;
   return static_cast<std::size_t>(at - names.begin());
-}
-
-Status find_header(const Source& source, const DataFiles& files, const Cells& named,
-                   DataSpec& spec) {
-  using namespace table_survey_detail;
-  Status plain = check_start(source, spec, named, files);
-  const auto bytes = ByteStream::open(source.path, files);
-  if (plain || !bytes || plain.error().cause == Cause::WrongInputShape) return plain;
-  std::size_t width = width_with(find_separator(bytes->start()), bytes->start());
-  if (width == 1) width = width_with(' ', bytes->start());
-  for (std::size_t i = 1; i <= width; ++i)
-    spec.table.header.push_back("column" + std::to_string(i));
-  return check_start(source, spec, named, files) ? Status() : plain;
 }
 
 Result<TableSurvey> survey_tables(std::span<const Sources> boards, const DataSpec& spec,

@@ -36,7 +36,8 @@ struct SurveyedColumn {
 
 /// The first rows of each board's tables: together about a million cells, and at most 64 MB.
 struct TableSurvey {
-  std::vector<SurveyedColumn> columns;  ///< those with a name, in the order of the first file
+  /// In the order of the first file. Only a first column of dates may lack a name.
+  std::vector<SurveyedColumn> columns;
   std::size_t rows = 0;
   std::vector<std::size_t> board_starts, file_starts;  ///< their first rows
   bool is_whole = true;                                ///< there are no more rows
@@ -61,10 +62,6 @@ std::vector<std::string> names_ending_with(const std::vector<std::string>& names
 /// `text`.
 std::optional<std::size_t> find_name(const std::vector<std::string>& names,
                                      const std::string& text);
-
-/// Numbers the columns in `spec` if the file is readable only with given names. Fails like Table.
-Status find_header(const Source& source, const DataFiles& files,
-                   const std::vector<std::string>& named, DataSpec& spec);
 
 /// Reads the tables with `spec`. All cells of the column `label` are classes, and `named` are those
 /// of the command line. Fails like Table, and with Mismatch without rows.

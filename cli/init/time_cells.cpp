@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <map>
 
-#include "cli/init/table_survey.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/table/csv_table.hpp"
+#include "core/input/table/numbered_columns.hpp"
 
 namespace signet {
 namespace time_cells_detail {

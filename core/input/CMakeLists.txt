@@ -12,14 +12,14 @@ add_library(signet_input STATIC
   features/known_columns.cpp features/logarithms.cpp features/recordings.cpp features/resample.cpp
   features/periods.cpp
   periods/log_periods.cpp periods/period.cpp periods/period_files.cpp periods/period_table.cpp
-  periods/period_times.cpp
+  periods/period_times.cpp periods/unused_marks.cpp
   resampling/interval_means.cpp resampling/log_pace.cpp
   resampling/log_silences.cpp resampling/sensor_rhythm.cpp
   features/step.cpp features/time_features.cpp features/windows.cpp
   formats/audio.cpp formats/csv.cpp formats/format.cpp formats/idx.cpp formats/images.cpp formats/npy.cpp
   media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp
   table/columns.cpp table/csv_number.cpp table/csv_reader.cpp table/csv_table.cpp table/date_order.cpp
-  table/header.cpp table/other_files.cpp table/time_joiner.cpp
+  table/header.cpp table/numbered_columns.cpp table/other_files.cpp table/time_joiner.cpp
   table/interval_rows.cpp table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp
   table/reading_times.cpp table/row_parser.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp)
 add_library(signet::core_input ALIAS signet_input)

@@ -101,10 +101,15 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
 Status read_periods(Reading& reading, const Sources& sources) {
   const DataSpec& spec = reading.spec;
   const bool labels = reading.has_labels() && takes_labels_from_periods(spec);
-  const auto has_tables = [](const Source& file) { return !file.period_tables.empty(); };
-  const bool leaves_out = reading.needs_normal_rows && !has_independent_rows(spec) &&
-                          std::ranges::any_of(sources.files, has_tables);
+  const auto marked = std::ranges::find_if(
+      sources.files, [](const Source& file) { return !file.period_tables.empty(); });
+  const bool leaves_out = reading.needs_normal_rows && marked != sources.files.end();
   if (!labels && !leaves_out) return {};
+  if (!labels && has_independent_rows(spec)) {
+    reading.remark(remark_on_ignored_table(marked->period_tables.front(),
+                                           "each row is read on its own, as in a private job"));
+    return {};
+  }
   auto periods =
       std::make_shared<LogPeriods>(spec, sources.files, reading.files,
                                    labels ? LogPeriods::Use::Labels : LogPeriods::Use::LeaveOut);

@@ -53,13 +53,14 @@ class Finder {
         list_(list),
         rotated_(rotated),
         trees_(spec.table.label_from != LabelSource::Column || format.file_is_sample),
-        needs_periods_(takes_labels_from_periods(spec)) {}
+        needs_periods_(takes_labels_from_periods(spec)),
+        leaves_out_periods_(spec.series.derive == Derive::Running) {}
 
   Status add(const std::string& path, Part part) {
     const std::size_t before = found_.files.size();
     names_periods_ = is_periods(name_part(path));
     if (auto added = add_path(path, part); !added) return added;
-    if (format_.has_columns() && path != "-") add_period_tables(path, before);
+    if (format_.has_columns() && path != "-") add_period_tables(path, part, before);
     return {};
   }
 
@@ -106,18 +107,15 @@ class Finder {
   }
 
   /// Gives the files from `first` on, which are those of `path`, their tables of periods.
-  void add_period_tables(const std::string& path, std::size_t first) {
+  void add_period_tables(const std::string& path, Part part, std::size_t first) {
     const ListFolder list = [this](const std::string& folder) {
       return listing(folder == "." ? "" : folder);
     };
     PeriodFiles tables(path, list);
     for (Source& file : std::span(found_.files).subspan(first))
       file.period_tables = tables.tables_of(file.path);
-    if (!needs_periods_) return;
-    for (const std::string& other : tables.unread())
-      found_.remarks.push_back(printable(other) + " is ignored, because the periods of " +
-                               printable(path) + " belong in " + printable(tables.table()) +
-                               "; if it has them, rename it");
+    if (needs_periods_ || (leaves_out_periods_ && part == Part::Train))
+      for (std::string& remark : tables.remarks()) found_.remarks.push_back(std::move(remark));
   }
 
   const Result<Names>& listing(const std::string& folder) {
@@ -331,7 +329,7 @@ class Finder {
 
   const Format& format_;
   const ListFolder& list_;
-  bool rotated_, trees_, needs_periods_;
+  bool rotated_, trees_, needs_periods_, leaves_out_periods_;
   bool names_periods_ = false;  // the current path asks for such files
   std::map<std::string, Result<Names>> listings_;
   Sources found_;

@@ -85,7 +85,7 @@ bool is_system_file(const std::string& name) {
 
 bool may_hold_data(const std::string& name) {
   constexpr auto endings = std::to_array<std::string_view>(
-      {".toml", ".safetensors", ".onnx", ".md", ".labels", ".py", ".sh"});
+      {".toml", ".job", ".safetensors", ".onnx", ".md", ".labels", ".py", ".sh"});
   return !is_system_file(name) &&
          std::ranges::none_of(endings, [&](auto ending) { return name.ends_with(ending); });
 }

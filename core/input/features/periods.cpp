@@ -70,6 +70,12 @@ class LeaveOutPeriods final : public PeriodStep {
     return RowFilter::end();
   }
 
+  Status finish() override {
+    if (const auto& tables = reading().source.period_tables; !has_seen_dates() && !tables.empty())
+      reading().remark(remark_on_ignored_table(tables.front(), "the log has no dates"));
+    return PeriodStep::finish();
+  }
+
  private:
   bool is_inside_ = false;
 };

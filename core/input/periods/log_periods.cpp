@@ -17,6 +17,31 @@ WrittenTime with_month_first(WrittenTime time) {
   return time;
 }
 
+constexpr const char* kNoneLeftOut = "no periods are left out of the training: ";
+
+/// Only the labels of a job for faults become classes; other jobs may have notes there.
+Status check_class_names(const PeriodTable& table) {
+  constexpr std::size_t kBytesMax = 1000;
+  for (const Period& period : table.periods)
+    if (period.label.size() > kBytesMax)
+      return error_in(period.place, ErrorKind::Mismatch,
+                      "the label has more than 1,000 bytes, which is the limit of a class's name",
+                      "choose a short name, and put notes into a further column",
+                      Cause::UnreadablePeriods);
+  return {};
+}
+
+/// "" unless the period has taken in new rows for days, and will go on to do so.
+std::string doubt_of_end(const Period& period, const WrittenTime& newest) {
+  constexpr std::int64_t kOpenDaysMax = 3;
+  const std::int64_t days = ms_between(period.from, newest) / kMsPerDay;
+  if (days < kOpenDaysMax || !period.outlasts(newest, kMsPerDay)) return "";
+  return place_text(period.place) + ": the period is still going on after " + std::to_string(days) +
+         " days, and covers every new row" +
+         (period.to ? " until " + period_time_text(*period.to) : "") +
+         "; if it is over, repeat `signet-agent label` with its start, its end and its class";
+}
+
 }  // namespace
 
 std::span<const Period* const> PeriodFinder::near(const WrittenTime& time) {
@@ -58,11 +83,16 @@ LogPeriods::LogPeriods(const DataSpec& spec, std::span<const Source> sources,
 void LogPeriods::read(const std::string& path, const DataFiles& files) {
   auto table = read_period_table(path, spec_, files);
   if (table) {
+    if (problem_ && takes_labels_from_periods(spec_)) problem_ = check_class_names(*table);
     remarks_.insert(remarks_.end(), table->remarks.begin(), table->remarks.end());
     tables_.emplace(path, *std::move(table));
     return;
   }
-  const Error& error = table.error();
+  Error error = table.error();
+  // logrotate leaves an empty file behind.
+  if (const auto copies = rotated_copies_of(path, files.list);
+      error.kind == ErrorKind::Mismatch && !copies.empty())
+    error = with_remedy(without_remedy(std::move(error)), remedy_for_rotation(path, copies));
   // A folder that cannot be listed may have no table. In another one, a link to it may be broken.
   const std::string folder = folder_part(path);
   if (error.kind == ErrorKind::Missing) {
@@ -71,8 +101,8 @@ void LogPeriods::read(const std::string& path, const DataFiles& files) {
   }
   if (use_ == Use::Labels || error.kind == ErrorKind::Malformed) {
     if (problem_) problem_ = error;
-  } else if (error.kind != ErrorKind::Mismatch) {
-    remarks_.push_back("no periods are left out of the training: " + error.message);
+  } else {
+    remarks_.push_back(kNoneLeftOut + error.message);
   }
 }
 
@@ -156,6 +186,8 @@ std::vector<std::string> LogPeriods::remarks(bool is_selection) const {
       const bool may_be_gone = use_ == Use::LeaveOut || period.label.empty();
       const bool is_past = is_selection || (oldest_ && period.to && period.to->day <= oldest_->day);
       if (rows_of(period) == 0 && !(may_be_gone && is_past)) empty.push_back(&period);
+      std::string doubt = rows_of(period) > 0 ? doubt_of_end(period, *newest_) : "";
+      if (!doubt.empty()) remarks.push_back(std::move(doubt));
     }
   if (empty.empty()) return remarks;
   const std::string others =
@@ -163,6 +195,10 @@ std::vector<std::string> LogPeriods::remarks(bool is_selection) const {
   remarks.push_back(place_text(empty[0]->place) + ": the period" + others + " no rows; " +
                     span_text() + "; check the times, and whether old files were deleted");
   return remarks;
+}
+
+std::string remark_on_ignored_table(const std::string& table, std::string_view because) {
+  return kNoneLeftOut + printable(table) + " is ignored, because " + std::string(because);
 }
 
 Error other_clock(const Period& period, const WrittenTime& last) {

@@ -37,7 +37,7 @@ class LogPeriods {
  public:
   enum class Use {
     Labels,   ///< every file with the name of a table must be one
-    LeaveOut  ///< a file without the header may have another purpose, and is ignored
+    LeaveOut  ///< a file without the header may have another purpose, and gets a remark
   };
 
   /// Reads the tables of all `sources`. See problem().
@@ -69,7 +69,8 @@ class LogPeriods {
   std::string span_text() const;
   /// The rows of the first periods, for the log; "" without periods.
   std::string summary() const;
-  /// About the tables, and about periods without rows. `is_selection`: data.keep drops rows.
+  /// About the tables, periods without rows, and those that have been open for three days.
+  /// `is_selection`: data.keep drops rows.
   std::vector<std::string> remarks(bool is_selection = false) const;
 
  private:
@@ -89,6 +90,9 @@ class LogPeriods {
   std::map<const Period*, Count> counts_;
   std::optional<WrittenTime> oldest_, newest_;
 };
+
+/// For an anomaly job that cannot use a table.
+std::string remark_on_ignored_table(const std::string& table, std::string_view because);
 
 /// The refusal of a period whose clock is not that of `last`, the log's last time. It has no place.
 Error other_clock(const Period& period, const WrittenTime& last);

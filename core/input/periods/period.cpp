@@ -7,14 +7,15 @@
 
 namespace signet {
 
+std::int64_t ms_between(const WrittenTime& start, const WrittenTime& end) {
+  const bool are_instants = start.has_offset && end.has_offset;
+  return (std::int64_t{end.day} - start.day) * kMsPerDay + end.clock_ms - start.clock_ms -
+         (are_instants ? std::int64_t{end.offset_ms} - start.offset_ms : 0);
+}
+
 bool Period::touches(const WrittenTime& first, const WrittenTime& last,
                      std::int64_t margin_ms) const {
-  const auto ms_from = [](const WrittenTime& own, const WrittenTime& time) {
-    const bool are_instants = own.has_offset && time.has_offset;
-    return (std::int64_t{time.day} - own.day) * kMsPerDay + time.clock_ms - own.clock_ms -
-           (are_instants ? std::int64_t{time.offset_ms} - own.offset_ms : 0);
-  };
-  return ms_from(from, last) >= -margin_ms && (!to || ms_from(*to, first) < margin_ms);
+  return ms_between(from, last) >= -margin_ms && (!to || ms_between(*to, first) < margin_ms);
 }
 
 bool Period::shares_clock(const WrittenTime& time) const {

@@ -13,6 +13,10 @@
 
 namespace signet {
 
+/// Negative if `end` is earlier. Times with offsets are compared as instants, and all others by
+/// their clocks as written.
+std::int64_t ms_between(const WrittenTime& start, const WrittenTime& end);
+
 /// A line of a table of periods. Its times have dates, and either both or neither have an offset.
 struct Period {
   FilePlace place;
@@ -21,10 +25,13 @@ struct Period {
   std::string label = {};              ///< "": its rows are left out
   std::string group = {};              ///< "": it applies to all groups
 
-  /// True if it has a moment from `first` to `last`, or within `margin_ms` of them. Times with
-  /// offsets are compared as instants, and all others by their clocks as written.
+  /// True if it has a moment from `first` to `last`, or within `margin_ms` of them.
   bool touches(const WrittenTime& first, const WrittenTime& last, std::int64_t margin_ms) const;
   bool contains(const WrittenTime& time) const { return touches(time, time, 0); }
+  /// True if it has no end, or one that is more than `margin_ms` after `time`.
+  bool outlasts(const WrittenTime& time, std::int64_t margin_ms) const {
+    return !to || ms_between(time, *to) > margin_ms;
+  }
   bool applies_to(std::string_view row_group) const { return group.empty() || group == row_group; }
   /// True if data.keep and data.delete_old must keep a row from `first` to `last` for its sake.
   bool needs(const WrittenTime& first, const WrittenTime& last) const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 
@@ -19,6 +20,10 @@ std::optional<std::string> after_ending(const std::string& name) {
 
 Result<std::vector<std::string>> names_at(const std::string& folder, const ListFolder& list) {
   return list(folder.empty() ? "." : folder);
+}
+
+bool is_rotated_table(const std::string& name) {
+  return !name.ends_with(kEnding) && unrotated(name).ends_with(kEnding);
 }
 
 }  // namespace period_files_detail
@@ -60,8 +65,24 @@ std::string period_table_of_path(const std::string& path, const ListFolder& list
   return is_file ? period_table_of_file(path) : folder_part(path) + std::string(kPeriodsOfFolder);
 }
 
+std::vector<std::string> rotated_copies_of(const std::string& table, const ListFolder& list) {
+  using namespace period_files_detail;
+  std::vector<std::string> copies;
+  if (const auto names = names_at(folder_part(table), list))
+    for (const std::string& name : *names)
+      if (is_rotated_table(name) && unrotated(name) == name_part(table))
+        copies.push_back(folder_part(table) + name);
+  return copies;
+}
+
+std::string remedy_for_rotation(const std::string& table, const std::vector<std::string>& copies) {
+  return "move the periods of " + printable(list_text(copies, 3)) + " back to " + printable(table) +
+         ", delete the rotated copies, and keep logrotate from matching *.labels";
+}
+
 PeriodFiles::PeriodFiles(const std::string& path, const ListFolder& list)
     : list_(list),
+      path_(path),
       table_(period_table_of_path(path, list)),
       is_one_file_(name_part(table_) != kPeriodsOfFolder),
       is_folder_(folder_part(table_) == as_folder(path)) {}
@@ -75,7 +96,8 @@ bool PeriodFiles::may_exist(const std::string& table) {
     if (names || names.error().kind != ErrorKind::Denied) tables.emplace();
     if (names)
       for (const std::string& name : *names)
-        if (name.ends_with(period_files_detail::kEnding) || is_misnamed_period_file(name))
+        if (name.ends_with(period_files_detail::kEnding) || is_misnamed_period_file(name) ||
+            period_files_detail::is_rotated_table(name))
           tables->push_back(name);
     found = found_.emplace(folder, std::move(tables)).first;
   }
@@ -84,6 +106,7 @@ bool PeriodFiles::may_exist(const std::string& table) {
 }
 
 std::vector<std::string> PeriodFiles::tables_of(const std::string& file) {
+  if (is_misnamed_period_file(name_part(file))) asked_.insert(file);
   std::vector<std::string> candidates{table_}, tables;
   if (!is_one_file_)
     candidates.insert(
@@ -95,19 +118,31 @@ std::vector<std::string> PeriodFiles::tables_of(const std::string& file) {
   return tables;
 }
 
-std::vector<std::string> PeriodFiles::unread() const {
-  const std::string own = name_part(table_);
-  const std::string start = lower_case(own.substr(0, own.rfind('.') + 1));
-  std::vector<std::string> paths;
+/// Other logs in the folder may have their own tables.
+bool PeriodFiles::is_meant_as_table(const std::string& name) const {
+  const std::string own = lower_case(name_part(table_)), lower = lower_case(name);
+  return lower.starts_with(own.substr(0, own.rfind('.') + 1)) || lower.starts_with("periods.") ||
+         (is_folder_ && !is_system_file(name));
+}
+
+std::vector<std::string> PeriodFiles::remarks() const {
+  std::vector<std::string> remarks;
+  std::map<std::string, std::vector<std::string>> rotated;  // by their table
   for (const auto& [folder, names] : found_)
     for (const std::string& name : names.value_or(std::vector<std::string>())) {
-      // Other logs in the folder may have their own tables.
-      const std::string lower = lower_case(name);
-      const bool is_meant = lower.starts_with(start) || lower.starts_with("periods.") ||
-                            (is_folder_ && !is_system_file(name));
-      if (is_meant && !asked_.contains(folder + name)) paths.push_back(folder + name);
+      if (period_files_detail::is_rotated_table(name)) {
+        const std::string table = folder + unrotated(name);
+        if (asked_.contains(table)) rotated[table].push_back(folder + name);
+      } else if (is_meant_as_table(name) && !asked_.contains(folder + name)) {
+        remarks.push_back(printable(folder + name) + " is ignored, because the periods of " +
+                          printable(path_) + " belong in " + printable(table_) +
+                          "; if it has them, rename it");
+      }
     }
-  return paths;
+  for (const auto& [table, copies] : rotated)
+    remarks.push_back("rotated tables of periods are ignored; " +
+                      remedy_for_rotation(table, copies));
+  return remarks;
 }
 
 }  // namespace signet

@@ -28,6 +28,11 @@ std::string folder_of_pattern(const std::string& pattern);
 /// The table that belongs to a data path, whether it exists or not.
 std::string period_table_of_path(const std::string& path, const ListFolder& list);
 
+/// The copies that logrotate has made of a table, such as log.labels.1.
+std::vector<std::string> rotated_copies_of(const std::string& table, const ListFolder& list);
+/// The remedy for a table that has such copies.
+std::string remedy_for_rotation(const std::string& table, const std::vector<std::string>& copies);
+
 /// Finds the tables for the files of one data path.
 class PeriodFiles {
  public:
@@ -36,19 +41,18 @@ class PeriodFiles {
 
   /// The tables that exist for a file of that path, or that may exist in a closed folder.
   std::vector<std::string> tables_of(const std::string& file);
-  /// After that, the files that seem to be meant as tables for them, but are not read.
-  std::vector<std::string> unread() const;
-  /// The table of the path itself.
-  const std::string& table() const { return table_; }
+  /// After that, remarks on the files that seem to have their periods, but are not read.
+  std::vector<std::string> remarks() const;
 
  private:
   bool may_exist(const std::string& table);
+  bool is_meant_as_table(const std::string& name) const;
 
   const ListFolder& list_;
-  std::string table_;
+  std::string path_, table_;
   bool is_one_file_, is_folder_;
   std::map<std::string, std::optional<std::vector<std::string>>> found_;  // by folder
-  std::set<std::string> asked_;
+  std::set<std::string> asked_;  // the tables, and the files that may look like one
 };
 
 }  // namespace signet

@@ -48,8 +48,9 @@ Result<WrittenTime> parse_period_time(std::string_view text, DateOrder order) {
   if (parse_number(text) && text.find_first_of("eE") != std::string_view::npos)
     return wrong_time(text, "is a rounded number", "write all digits of the Unix time");
   if (period_times_detail::names_zone(text, *time, order))
-    return wrong_time(text, "has the name of a time zone",
-                      "write the time as the log does, or with an offset from UTC");
+    return wrong_time(
+        text, "has the name of a time zone",
+        "leave that name out; only for a log in UTC, replace it by its offset, such as +01:00");
   if (time->is_ambiguous())
     return wrong_time(text, "may have the day or the month first", kExample);
   if (time->against_order)

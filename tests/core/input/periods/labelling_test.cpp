@@ -6,6 +6,8 @@
 
 #include "core/base/cause.hpp"
 #include "core/input/periods/period.hpp"
+#include "core/input/periods/unused_marks.hpp"
+#include "core/input/sizes.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
@@ -114,7 +116,6 @@ TEST_CASE("each kind of path has its table of periods", "[periods]") {
             {{"log.csv", log_text()},
              {"log.labels", kClog},
              {"log.labels~", "x"},
-             {"log.labels.1", "x"},
              {"log.labels.new-7-0", "x"}}}}) {
     INFO(path << " with " << disk.begin()->first);
     const auto data = load(disk, faults(), path);
@@ -274,6 +275,69 @@ TEST_CASE("an anomaly job trains without the rows of all periods", "[periods]") 
   CHECK(load({{"log.csv", "x\n1\n2\n"}, {"log.labels", broken}}, anomalies())->size() == 2);
   CHECK(load({{"log.csv", log_text()}, {"log.labels", broken}}, anomalies()).error().place.line ==
         2);
+}
+
+TEST_CASE("an anomaly job names each table that it ignores", "[periods]") {
+  for (const std::string table : {"", "from,to\n2026-03-04 23:50,2026-03-05 00:10\n"})
+    CHECK(remarks(load({{"log.csv", log_text()}, {"log.labels", table}}, anomalies()),
+                  "no periods are left out of the training: log.labels: "));
+  CHECK(remarks(load({{"log.csv", "x\n1\n2\n"}, {"log.labels", kClog}}, anomalies()),
+                "log.labels is ignored, because the log has no dates"));
+  const TextDisk disk{{"log.csv", log_text()}, {"log.labels", kClog}};
+  CHECK(remarks(load(disk, with_independent_rows(anomalies())), "as in a private job"));
+  CHECK(load(disk, anomalies())->notes().remarks.empty());
+}
+
+TEST_CASE("a rotated table of periods is named", "[periods]") {
+  TextDisk disk{{"log.csv", log_text()}, {"log.labels.1", ""}, {"log.labels.2.gz", "x"}};
+  for (const std::string path : {"log.csv", "log*"}) {
+    const auto data = load(disk, faults(), path);
+    CHECK(runs_of(data) == "120 normal");
+    CHECK(remarks(data, "log.labels.1, log.labels.2.gz back to log.labels"));
+  }
+  disk["log.labels"] = "";
+  CHECK(runs_of(load(disk)).starts_with("log.labels: is empty; move the periods of log.labels.1"));
+  CHECK(load({{"log.csv", log_text()}, {"other.labels.1", kClog}})->notes().remarks.empty());
+}
+
+TEST_CASE("a period that is open for three days is named", "[periods]") {
+  const auto is_named = [](int minutes, const std::string& end) {
+    return remarks(load({{"log.csv", log_text() + time_of(50 + minutes) + ",1\n"},
+                         {"log.labels", "from,to,label\n2026-03-04 23:50," + end + ",clog\n"}}),
+                   "log.labels:2: the period is still going on after 3 days");
+  };
+  CHECK(is_named(3 * 1440, ""));
+  CHECK_FALSE(is_named(3 * 1440 - 1, ""));
+  CHECK(is_named(3 * 1440, "2026-04-05 00:10"));
+  CHECK_FALSE(is_named(3 * 1440, "2026-03-08 00:00"));
+}
+
+TEST_CASE("only a class in a table of periods has a limit", "[periods]") {
+  const auto with = [](std::size_t bytes, const DataSpec& spec) {
+    const std::string table = "from,to,label\n2026-03-04 23:50,," + std::string(bytes, 'c') + "\n";
+    return load({{"log.csv", log_text()}, {"log.labels", table}}, spec);
+  };
+  CHECK(with(1000, faults()));
+  CHECK(runs_of(with(1001, faults())).starts_with("log.labels:2: the label has more than 1,000"));
+  CHECK(with(5000, anomalies())->size() == 50);
+}
+
+TEST_CASE("marks that give no fault are told from the lack of marks", "[periods]") {
+  const auto unused = [](const std::string& name, const std::string& table) {
+    const TextDisk disk{{"log.csv", log_text()}, {name, table}};
+    const DataFiles files = test::text_files(disk);
+    const Names found =
+        unused_marks(faults(), "log.csv", *measure_data(faults(), "log.csv", files), files);
+    return found.empty() ? "" : found.front();
+  };
+  const std::string last_year = "2025-03-04 23:50,2025-03-05 00:10,";
+  CHECK(unused("log.labels", "from,to,label\n" + last_year + "clog\n")
+            .starts_with("log.labels:2: the period from 2025-03-04 23:50:00 has no rows"));
+  CHECK(unused("log.labels.csv", kClog).starts_with("log.labels.csv is ignored"));
+  CHECK(unused("log.labels-20260305", kClog).starts_with("rotated tables"));
+  CHECK(unused("log.labels", kClog + last_year + "leak\n").empty());
+  CHECK(unused("log.labels", "from,to,label\n" + last_year + "Normal\n").empty());
+  CHECK(unused("log.labels", "from,to,label\n" + last_year + "\n").empty());
 }
 
 TEST_CASE("the error for a missing column of labels names --faults", "[periods]") {
