@@ -197,6 +197,8 @@ Status ModelServer::retire(const std::string& job) {
   changed.set_schedule(job, {.is_retired = true});
   if (auto saved = save(changed); !saved) return saved;
   deployments_ = std::move(changed);
+  server_.announce();
+  perform_actions();
   return {};
 }
 

@@ -89,9 +89,11 @@ void OfferServer::send_chunk(const Connections::Entry& to, const ModelRequest& r
 void OfferServer::send_offers(const Connections::Entry& to) {
   const auto& [board, connection] = to;
   if (!connection.takes_offers || connection.state != Connection::State::Open) return;
-  actions_.emplace_back(
-      SendOffers{connection.peer,
-                 {board, open_run_, connection.report_digest, deployments_.offers_for(board)}});
+  ModelOffers offers{board, open_run_, connection.report_digest, deployments_.offers_for(board)};
+  for (const auto& [job, schedule] : deployments_.record().schedules)
+    if (schedule.is_retired && offers.retired_jobs.size() < kOfferedJobsMax)
+      offers.retired_jobs.push_back(job);
+  actions_.emplace_back(SendOffers{connection.peer, std::move(offers)});
 }
 
 void OfferServer::announce() {

@@ -56,7 +56,8 @@ flatbuffers::Offset<fb::Sizes> table_of(Builder& b, const DataSizes& sizes) {
     extents.push_back(static_cast<std::uint32_t>(extent));
   const auto shape = b.CreateVector(extents);
   const auto classes = texts_if_any(b, sizes.classes);
-  return fb::CreateSizes(b, shape, classes, sizes.labels, b.CreateVector(columns));
+  return fb::CreateSizes(b, shape, classes, sizes.labels, b.CreateVector(columns),
+                         sizes.has_unused_marks);
 }
 
 Bytes header_of(const Hello& m) {
@@ -278,6 +279,7 @@ Result<DataSizes> sizes_of(const fb::Sizes& t) {
   auto classes = texts_of(t.classes());
   if (!classes) return classes.error();
   DataSizes sizes{{shape.begin(), shape.end()}, *std::move(classes), t.labels()};
+  sizes.has_unused_marks = t.has_unused_marks();
   if (t.columns() == nullptr) return sizes;
   // Many columns may refer to one list, so that the limit applies to all of them together.
   std::size_t bytes = 0;

@@ -28,8 +28,12 @@ Body body_of(Builder& b, const ModelOffers& m) {
     offers.push_back(fb::CreateModelOfferDirect(b, one.id, one.job.c_str(), one.run.value,
                                                 one.run_name.c_str(), one.digest, one.bytes,
                                                 one.backbone_bytes, one.forced, one.new_normal));
+  std::vector<flatbuffers::Offset<flatbuffers::String>> retired;
+  retired.reserve(m.retired_jobs.size());
+  for (const std::string& job : m.retired_jobs) retired.push_back(b.CreateString(job));
   return {fb::ModelsBody::ModelOffers,
-          fb::CreateModelOffersDirect(b, m.name.c_str(), m.open_run.value, m.report_digest, &offers)
+          fb::CreateModelOffersDirect(b, m.name.c_str(), m.open_run.value, m.report_digest, &offers,
+                                      retired.empty() ? nullptr : &retired)
               .Union()};
 }
 
@@ -104,6 +108,12 @@ std::optional<AlarmReport> alarms_of(const fb::AlarmReport* t) {
 
 Result<ModelMessage> read(const fb::ModelOffers& t) {
   ModelOffers m{line_of(t.name()), {t.open_run()}, t.report_digest()};
+  if (const auto* retired = t.retired_jobs()) {
+    if (retired->size() > kOfferedJobsMax) return invalid("too many retired jobs");
+    for (const flatbuffers::String* job : *retired) m.retired_jobs.push_back(line_of(job));
+    if (!std::ranges::all_of(m.retired_jobs, is_name))
+      return invalid("a retired job has an invalid name");
+  }
   if (t.offers() == nullptr) return ModelMessage{m};
   if (t.offers()->size() > 2 * kOfferedJobsMax) return invalid("too many offers");
   for (const fb::ModelOffer* one : *t.offers()) {

@@ -40,7 +40,8 @@ struct ModelOffers {
   std::string name;     ///< of the agent
   RunId open_run = {};  ///< its model may still be offered
   std::uint64_t report_digest = 0;
-  std::vector<ModelOffer> offers = {};  ///< the oldest first
+  std::vector<ModelOffer> offers = {};         ///< the oldest first
+  std::vector<std::string> retired_jobs = {};  ///< at most kOfferedJobsMax
 
   bool operator==(const ModelOffers&) const = default;
 };

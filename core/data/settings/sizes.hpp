@@ -25,6 +25,8 @@ struct DataSizes {
   std::uint32_t labels = 0;               ///< the largest label + 1, if labels are numbers
   /// The words of each column of data.categories for which the job lists none.
   std::map<std::string, std::vector<std::string>> words = {};
+  /// The log has no fault, but a period without rows, or a table of periods that is not read.
+  bool has_unused_marks = false;
 
   bool operator==(const DataSizes&) const = default;
 };

@@ -16,7 +16,7 @@ TEST_CASE("messages about models arrive whole", "[wire]") {
                          1000,   true, {0.5, 1.5, 2.5},        0.25,          0.75,     48};
   const std::vector<ModelMessage> messages{
       ModelOffers{"ada", RunId{3}, 5, {{7, "room", RunId{3}, "2", 99, 1000, 400, true}}},
-      ModelRequest{7, 65536, 4096},
+      ModelOffers{"ada", {}, 0, {}, {"old", "older"}}, ModelRequest{7, 65536, 4096},
       ModelChunk{7, 0, Bytes(kChunkBytes, std::byte{3}), "name = \"a\"\n"},
       ModelReport{AgentStage::Gone, 5, {model, {"other"}}, {8.0, 3.0, 7.0}}};
   for (const ModelMessage& message : messages) {
@@ -34,6 +34,9 @@ TEST_CASE("a message about models cannot name a path, or exceed a limit", "[wire
   CHECK_FALSE(received(offering({0, "room", {}, "", 0, 10})));
   CHECK_FALSE(received(offering({1, "room", {}, "", 0, 10, 10})));
   CHECK_FALSE(received(offering({1, "room", {}, "", 0, kOfferedBytesMax + 1})));
+  CHECK_FALSE(received(ModelOffers{"ada", {}, 0, {}, {"../room"}}));
+  CHECK_FALSE(received(
+      ModelOffers{"ada", {}, 0, {}, std::vector<std::string>(kOfferedJobsMax + 1, "room")}));
   CHECK_FALSE(received(ModelChunk{1, 0, Bytes(kChunkBytes + 1)}));
   CHECK_FALSE(received(ModelReport{{}, 1, std::vector(kOfferedJobsMax + 1, BoardModel{"room"})}));
   CHECK_FALSE(received(ModelReport{static_cast<AgentStage>(9)}));
