@@ -339,6 +339,12 @@ ExitCode size_and_train(const SimulateCommand& command, const Job& job,
   const auto sizes = measure_fleet(command, job, paths);
   if (!sizes) return end_with(ExitCode::Data, sizes.error());
   const auto sized = with_sizes(job, sizes->boards, sizes->test);
+  const auto is_healthy = [&](const DataSizes& board) {
+    return has_only_normal_class(job, board.classes);
+  };
+  if (!sized && std::ranges::all_of(sizes->boards, is_healthy))
+    return end_with(ExitCode::Configuration,
+                    about_job(command, error_without_faults(job, paths, *sizes)));
   const auto network = sized ? Network::create(sized->model) : sized.error();
   if (!network) return end_with(ExitCode::Configuration, about_job(command, network.error()));
   return train(command, *sized, *network, paths);

@@ -8,12 +8,14 @@
 
 #include "core/base/error.hpp"
 #include "core/base/name.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/load.hpp"
 #include "core/input/periods/period_files.hpp"
+#include "core/input/periods/unused_marks.hpp"
 #include "core/input/sizes.hpp"
 #include "core/job/board_figures.hpp"
 #include "core/job/privacy_checks.hpp"
@@ -212,6 +214,26 @@ Result<FleetSizes> measure_fleet(const SimulateCommand& command, const Job& job,
   if (!test) return test.error();
   sizes.test = test->value_or(DataSizes());
   return sizes;
+}
+
+Error error_without_faults(const Job& job, const std::vector<BoardPath>& paths,
+                           const FleetSizes& sizes) {
+  bool has_marks = false;
+  for (std::size_t i = 0; i < paths.size(); ++i)
+    for (const std::string& remark :
+         unused_marks(job.data, paths[i].path, sizes.boards.at(i), machine_files())) {
+      log_warning("{}", remark);
+      has_marks = true;
+    }
+  if (has_marks)
+    return make_error(ErrorKind::Mismatch,
+                      "no marked fault can be used, so there is nothing to learn",
+                      "correct what the warnings above name");
+  const std::string& log = paths.front().path;
+  return make_error(ErrorKind::Mismatch, "no fault is marked, so there is nothing to learn",
+                    "copy a board's table of periods beside its log, such as " +
+                        period_table_of_path(log, list_folder) + ", or mark a fault there, as in " +
+                        "`signet-agent label --data " + shell_word(log) + " FROM TO CLASS`");
 }
 
 Result<SimulationData> load_simulation_data(const SimulateCommand& command, const Job& job,

@@ -227,8 +227,9 @@ void Server::save_failure(const SaveFailure& failure) {
   const std::string why = with_original_path(failure.error, *run_, request_).message;
   log_error_lines(run_name(failure.number) + " has failed: " + why);
   note_failure(folders_, failure, run_->job, service_.models());
-  if (auto saved = folders_.save_failure(failure.number, why); !saved)
-    log_warning("{}", saved.error().message);
+  Status saved = folders_.save_failure(failure.number, why);
+  if (saved && failure.lacks_faults) saved = folders_.save_no_faults(failure.number, why);
+  if (!saved) log_warning("{}", saved.error().message);
 }
 
 void Server::save_no_faults(const SaveFailure& end) {

@@ -7,6 +7,7 @@
 #include "coordinator/control/remedies.hpp"
 #include "coordinator/control/rollback.hpp"
 #include "coordinator/control/words.hpp"
+#include "coordinator/deployment/task_label.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
@@ -74,7 +75,7 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                         "the " + job->last.alike_classes,
                         {},
                         true,
-                        "To merge them, list each class once in data.classes."});
+                        remedy_for_alike_classes(job->last.classes.label)});
   if (!open_run.empty()) refer_to_open_run(open_run, problems);
   return problems;
 }

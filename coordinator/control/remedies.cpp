@@ -283,6 +283,18 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobRecor
           accept};
 }
 
+Words of_failed_without_faults(const RunResult& run, const JobRecord* job, std::string cause) {
+  cause += in_brackets(run.ended);
+  if (job == nullptr || job->good_run == 0)
+    return {cause, "On the board with the fault, correct what this names, and start the job again",
+            "sudo signet-agent label"};
+  return {cause,
+          "Check the periods with `sudo signet-agent label` on the boards that have had faults. "
+          "Restore or correct them, and start the job again. If no fault is left, the boards keep "
+          "their models, and you can end the job with",
+          "signet retire" + arguments({run.job})};
+}
+
 Words of_failed(const RunResult& run, const JobRecord* job, bool boards_have_remedy) {
   const std::string cause = "run " + run.id + " has failed";
   if (boards_have_remedy) return {cause};
@@ -290,6 +302,7 @@ Words of_failed(const RunResult& run, const JobRecord* job, bool boards_have_rem
     return {cause, "Add a board, or set " + lower_agents(job->boards.size()) + "."};
   if (job != nullptr && lacked_a_board(*job))
     return {cause, "The boards are back. Continue the run with", "signet resume " + run.id};
+  if (run.failed_without_faults) return of_failed_without_faults(run, job, cause);
   const bool had_no_data = run.round == 0 && run.agents == 0;
   const std::string other_log =
       had_no_data ? "If the job needs another log on a board, " + own_log_text(run.job) + ". " : "";

@@ -14,4 +14,12 @@ inline std::string task_label(const DataSpec& data) {
   return takes_labels_from_periods(data) ? kLabelOfPeriods : data.label_column;
 }
 
+/// The remedy for classes that differ only in letter case. A list of classes would keep a job with
+/// periods from learning a new fault.
+inline const char* remedy_for_alike_classes(const std::string& label) {
+  return label == kLabelOfPeriods
+             ? "To merge them, give them one spelling in the boards' tables of periods."
+             : "To merge them, list each class once in data.classes.";
+}
+
 }  // namespace signet

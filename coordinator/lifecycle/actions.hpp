@@ -42,7 +42,8 @@ struct SaveFailure {
   std::uint64_t number = 0;
   Error error;
   std::map<std::string, Attendance> boards = {};  ///< those of the job, if the run has asked them
-  bool awaits_faults = false;  ///< no failure: a job without a model has only its normal class
+  bool lacks_faults = false;                      ///< a job with periods has only its normal class
+  bool awaits_faults = false;  ///< that is no failure: it has no model, and nothing is marked
 };
 /// Free the run and its files.
 struct ReleaseRun {};

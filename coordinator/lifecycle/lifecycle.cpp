@@ -236,11 +236,10 @@ void Lifecycle::fail(Error error) {
     failure.boards[board] =
         is_present(board) ? Attendance() : attendance_of(sizing_->awaited(), board);
   if (sizing_ && sizing_->result()) {
-    const std::set<std::string> classes = sizing_->classes();
     const JobRecord* job = deployments_.job(task_->job);
-    failure.awaits_faults =
-        (job == nullptr || job->good_run == 0) &&
-        has_only_normal_class(sizing_->job(), std::vector(classes.begin(), classes.end()));
+    failure.lacks_faults = sizing_->lacks_faults();
+    failure.awaits_faults = failure.lacks_faults && (job == nullptr || job->good_run == 0) &&
+                            sizing_->boards_with_unused_marks().empty();
   }
   add(std::move(failure));
   add(ReleaseRun{});

@@ -189,20 +189,47 @@ void Sizing::complete_job() {
     if (sizes) all.push_back(*sizes);
   note_other_shapes(most_usual(all));
   result_ = with_sizes(job_, all, test_);
-  const std::set<std::string> gathered = classes();
-  // The board with the only fault may be one that could not read its periods.
-  if (!*result_ && !failures_.empty() &&
-      has_only_normal_class(job_, std::vector(gathered.begin(), gathered.end()))) {
-    std::vector<std::string> reasons;
-    reasons.reserve(failures_.size());
-    for (const auto& [name, why] : failures_)
-      reasons.push_back(quoted_text(name) + " (" + printable(why) + ")");
-    result_ = with_remedy(result_->error(), "these boards took no part: " + list_text(reasons, 3));
-  }
+  if (!*result_ && lacks_faults()) result_ = explain_lack_of_faults(result_->error());
   if (*result_)
     out_.note(NoteLevel::Info, "model size inferred from the boards' data: input shape " +
                                    shape_text((*result_)->model.input) + ", with " +
                                    counted((*result_)->model.outputs, "output"));
+}
+
+bool Sizing::lacks_faults() const {
+  const std::set<std::string> gathered = classes();
+  return has_only_normal_class(job_, std::vector(gathered.begin(), gathered.end()));
+}
+
+std::vector<std::string> Sizing::boards_with_unused_marks() const {
+  std::vector<std::string> names;
+  for (const auto& [name, sizes] : boards_)
+    if (sizes && sizes->has_unused_marks) names.push_back(name);
+  return names;
+}
+
+/// The board with the only fault may be one that is off, or could not read its periods.
+Error Sizing::explain_lack_of_faults(Error error) const {
+  std::vector<std::string> absent;
+  absent.reserve(failures_.size());
+  for (const auto& [name, why] : failures_)
+    absent.push_back(quoted_text(name) + " (" + printable(why) + ")");
+  for (const std::string& name : awaited_.own())
+    if (!boards_.contains(name) && !failures_.contains(name)) absent.push_back(quoted_text(name));
+  if (const auto names = boards_with_unused_marks(); !names.empty()) {
+    error = make_error(ErrorKind::Mismatch,
+                       "there is nothing to learn, because a period has no rows or a table of "
+                       "periods is not read on " +
+                           names_text(names, 3),
+                       "`sudo signet-agent label` there names the file");
+  } else if (!absent.empty()) {
+    error =
+        make_error(ErrorKind::Mismatch,
+                   "the boards that took part have no marked fault, so there is nothing to learn",
+                   error.remedy);
+  }
+  if (absent.empty()) return error;
+  return with_remedy(std::move(error), "these boards took no part: " + list_text(absent, 3));
 }
 
 void Sizing::note_other_shapes(const DataSizes& usual) {

@@ -41,6 +41,10 @@ class Sizing {
   const std::map<std::string, std::optional<DataSizes>>& boards() const { return boards_; }
   /// The gathered classes of the boards and the test data.
   std::set<std::string> classes() const;
+  /// True if the job takes its labels from periods, and these classes are only the normal one.
+  bool lacks_faults() const;
+  /// See DataSizes::has_unused_marks.
+  std::vector<std::string> boards_with_unused_marks() const;
   /// The boards that have sent their sizes or declined the job.
   std::set<std::string> respondents() const;
   /// The error with which each agent has left the job, by its name, until it says hello again.
@@ -61,6 +65,7 @@ class Sizing {
   void remove(const std::string& name);
   void try_complete(Instant now);
   void complete_job();
+  Error explain_lack_of_faults(Error error) const;
   void note_other_shapes(const DataSizes& usual);
 
   const Connections& connections_;

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "coordinator/deployment/task_label.hpp"
 #include "coordinator/results/class_findings.hpp"
 #include "coordinator/results/unit_warnings.hpp"
 #include "core/base/cause.hpp"
@@ -355,7 +356,8 @@ std::vector<std::string> RunResults::data_warnings() const {
                     list_text(fewer, 5) +
                     ". Check the data files there with `signet-agent doctor`.");
   if (const std::string alike = alike_classes(machine_.normalisation().classes); !alike.empty())
-    texts.push_back("The " + alike + ". To merge them, list each class once in data.classes.");
+    texts.push_back("The " + alike + ". " +
+                    remedy_for_alike_classes(task_label(machine_.job().data)));
   return texts;
 }
 

@@ -223,12 +223,13 @@ Result<SavedRun> RunFolders::read(std::uint64_t number) const {
   run.status.state = failure ? RunStatus::Failed : RunStatus::Stopped;
   run.status.ended = failure ? to_text(*failure) : "stopped";
   const auto no_faults = read_file(folder(number) + run_folders_detail::kNoFaults);
-  if (no_faults) {
+  if (no_faults && !failure) {
     run.status.state = RunStatus::Done;
     run.status.ended = to_text(*no_faults);
   }
   run.result = with_figures({run.status.id}, run.status, {});
-  run.result.awaits_faults = static_cast<bool>(no_faults);
+  run.result.awaits_faults = no_faults && !failure;
+  run.result.failed_without_faults = no_faults && failure;
   run.result.time = last_change(folder(number));
   run.result.settings = canonical_text(*job);
   return run;

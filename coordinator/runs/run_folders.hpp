@@ -48,7 +48,7 @@ class RunFolders {
   Status save_request(std::uint64_t number, const RunRequest& request) const;
   /// For a run without a state file: why none could be made; "" if that is no longer so.
   Status save_failure(std::uint64_t number, const std::string& why) const;
-  /// The same for a run that is done without training; see RunResult::awaits_faults.
+  /// The same for a run that has found no marked fault. Unless it also has a failure, it is done.
   Status save_no_faults(std::uint64_t number, const std::string& why) const;
   /// See StatusAnswer::withheld. Reading returns "" for a folder that is no run's.
   Status save_withheld(std::uint64_t number, const std::string& why) const;

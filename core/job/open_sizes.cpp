@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
 #include "core/data/derived/derived_names.hpp"
@@ -100,9 +101,8 @@ Status set_classes(std::span<const DataSizes> boards, const DataSizes& test, Job
   sort_classes(names);
   job.data.classes = job.data.gathers_classes ? names.size() : labels;
   if (has_only_normal_class(job, names))
-    return misfit(
-        "no fault is marked, so there is nothing to learn; mark one on its board with `sudo "
-        "signet-agent label FROM TO CLASS`");
+    return make_error(ErrorKind::Mismatch, "no fault is marked, so there is nothing to learn",
+                      "mark one on its board with `sudo signet-agent label FROM TO CLASS`");
   if (job.data.classes < 2)
     return misfit(
         "data.classes: the boards have " +

@@ -150,6 +150,33 @@ TEST_CASE("Sizing sends the open job, and completes it from the answers",
   CHECK(fleet.connections.find("ada")->idle);
 }
 
+TEST_CASE("Sizing says that no fault is marked only if it knows no other cause",
+          "[coordinator][lifecycle]") {
+  Job job = open_job();
+  job.data.label_column.clear();
+  job.data.normal_class = "normal";
+  job.data.gathers_classes = true;
+  Fleet fleet;
+  fleet.life.start(0);
+  fleet.life.opened(1, job, {}, nullptr);
+  DataSizes sizes{{3}, {"normal"}};
+  fleet.hello("ada", sizes);
+  std::string start = "no fault is marked";
+  SECTION("nothing is marked") {}
+  SECTION("a mark is not used") {
+    sizes.has_unused_marks = true;
+    start = "there is nothing to learn, because a period has no rows";
+  }
+  SECTION("a board cannot read its table") {
+    fleet.hello("cy");
+    fleet.step(PeerMessage{"cy", Goodbye{{}, GoodbyeReason::Declined, "a wrong table", {}}});
+    start = "the boards that took part have no marked fault";
+  }
+  fleet.hello("bob", sizes);
+  REQUIRE((fleet.result && !*fleet.result));
+  CHECK(fleet.result->error().message.starts_with(start));
+}
+
 TEST_CASE("Sizing waits for an agent that still reads, until it answers, leaves or is silent",
           "[coordinator][lifecycle]") {
   Fleet fleet;
