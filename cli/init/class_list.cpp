@@ -38,4 +38,14 @@ bool list_classes(std::span<const DataSizes> boards, JobDraft& draft, Findings& 
   return true;
 }
 
+void warn_of_spellings(const std::set<std::string>& classes, Findings& findings) {
+  std::map<std::string, std::string> spellings;
+  for (const std::string& name : classes)
+    if (const auto [first, is_new] = spellings.try_emplace(lower_case(name), name);
+        !is_new && text_width(name) > 1)
+      findings.warnings.push_back("the classes " + names_text({first->second, name}) +
+                                  " differ only in letter case; to merge them, give them one "
+                                  "spelling in the tables of periods");
+}
+
 }  // namespace signet

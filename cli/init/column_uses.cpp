@@ -153,6 +153,9 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   const std::vector<double> values = column.sorted_values();
   if (values.empty()) return "it has no values";
   if (command.anomalies) return "";  // A change of a constant is an anomaly.
+  // A switch that has always been on may show the first fault. Other constants are often set
+  // points, whose change would be mistaken for a part of that fault.
+  if (command.marks_periods() && values.front() == 1) return "";
   // A constant 0 is a sensor at rest, which other boards may see change.
   if (values.size() > 1 && values.front() == values.back() && values.front() != 0)
     return "it is constant";
@@ -418,12 +421,14 @@ std::vector<std::string> describe_uses(const TableSurvey& survey, const ColumnUs
   constexpr std::array kNames{"label", "target", "feature", "category",
                               "time",  "group",  "left out"};
   std::size_t width = 0, features = 0;
-  for (const SurveyedColumn& column : survey.columns)
-    width = std::max(width, std::min<std::size_t>(column.name.size(), 32));
+  std::vector<std::string> names = survey.names();
+  std::ranges::replace(names, std::string(), std::string("(no name)"));
+  for (const std::string& name : names)
+    width = std::max(width, std::min<std::size_t>(name.size(), 32));
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < survey.columns.size(); ++i) {
     if (uses.uses[i] == ColumnUse::Feature && ++features > kDescribedMax) continue;
-    lines.push_back(fmt::format("  {:<{}}  {:<8}  {}", printable(survey.columns[i].name), width,
+    lines.push_back(fmt::format("  {:<{}}  {:<8}  {}", printable(names[i]), width,
                                 kNames[static_cast<std::size_t>(uses.uses[i])],
                                 details_of(survey, uses, i)));
   }

@@ -34,6 +34,7 @@
 #include "core/input/formats/format.hpp"
 #include "core/input/known_table.hpp"
 #include "core/input/load.hpp"
+#include "core/input/periods/unused_marks.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/sizes.hpp"
 #include "core/input/table/json_lines.hpp"
@@ -351,15 +352,22 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
     auto own = measure_data(job->data, path, files, Part::Train, {.storage = &storage});
     if (!own) return own.error();
     classes.insert(own->classes.begin(), own->classes.end());
+    own->has_unused_marks = !unused_marks(job->data, path, *own, files).empty();
     sizes.push_back(*std::move(own));
   }
-  if (job->data.gathers_classes && list_classes(sizes, draft, findings))
+  // A list would keep the job from learning the next new fault.
+  if (takes_labels_from_periods(job->data)) {
+    warn_of_spellings(classes, findings);
+  } else if (job->data.gathers_classes && list_classes(sizes, draft, findings)) {
     return try_job(paths, draft, agents, files, findings);
+  }
   DataSizes others;
   if (takes_labels_from_periods(job->data) && classes == std::set{job->data.normal_class}) {
     findings.lines.emplace_back(
-        "no fault is marked yet, so a run offers no model; after the first fault, run `sudo "
-        "signet-agent label FROM TO CLASS` on its board");
+        std::ranges::any_of(sizes, &DataSizes::has_unused_marks)
+            ? "no marked fault can be used, so a run fails; the warnings below say why"
+            : "no fault is marked yet, so a run offers no model; after the first fault, run `sudo "
+              "signet-agent label FROM TO CLASS` on its board");
     others.classes = {*classes.begin() + " and another"};
   } else if (job->data.gathers_classes && classes.size() == 1 && paths.size() == 1) {
     findings.warnings.push_back("this board has only the class " + quoted_text(*classes.begin()) +

@@ -192,6 +192,7 @@ class TableDrafter {
         if (!times_are_used) ignored.push_back(name);
       for (const std::string& name : names(ColumnUse::Group))
         if (window() == 0 && !command_.marks_periods()) ignored.push_back(name);
+      std::erase(ignored, "");  // A column without a name is no input.
       if (!ignored.empty()) add("ignore", toml_list(ignored), "all other columns are inputs");
     }
     if (const auto words = names(ColumnUse::Category); !words.empty())

@@ -166,7 +166,10 @@ TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignore
       found.columns = {each.column};
   // A sensor may report times, too, but the start of the interval comes first.
   if (survey.table.interval_ms > 0) found.columns = {0};
-  found.is_guess = found.is_guess && !found.columns.empty();
+  // A job cannot name a column without a name, so the training has to choose it, too.
+  const auto has_name = [&](std::size_t i) { return !survey.columns[i].name.empty(); };
+  found.is_guess =
+      found.is_guess && !found.columns.empty() && std::ranges::all_of(found.columns, has_name);
   if (found.columns.empty()) return found;
 
   RowTimes times = read_times(survey, found.columns, DateOrder::Unknown);

@@ -152,13 +152,15 @@ std::string guess_pattern(const TimeCells& table, const Cells& ignored) {
                                                                                               : "";
 }
 
-/// A model of single rows learns more from an hour or a month as a number than from the time.
+/// A model of single rows learns more from an hour or a month as a number than from the time. But
+/// periods need the time.
 bool keeps_numbers(const InitCommand& command, const TimeCells& table, const std::string& pattern) {
   const auto is_number = [&](const Column& column) {
     return column.content.kind == CellKind::Numbers && column.content.unit.empty() &&
            pattern.find("{" + column.name) != std::string::npos;
   };
-  return !command.needs_order() && !names_long_table(table.header, DataSpec()) &&
+  return !command.needs_order() && !command.marks_periods() &&
+         !names_long_table(table.header, DataSpec()) &&
          std::ranges::any_of(table.columns, is_number);
 }
 
