@@ -8,6 +8,7 @@
 #include "agent/trainer/learner.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/text.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
@@ -48,7 +49,11 @@ Result<std::shared_ptr<const Trainer>> in_order_of(ModelCard& card, const Candid
 Result<OwnCandidate> with_levels_of_whole_log(Candidate& candidate, const LoadSamples& load) {
   Job unlabelled = candidate.job;
   unlabelled.data = unlabelled_settings(candidate.card);
-  const auto log = load_samples(load, unlabelled);
+  auto log = load_samples(load, unlabelled);
+  if (!log && is_of_periods(log.error())) {
+    unlabelled.data = with_independent_rows(unlabelled.data);  // This reading ignores all tables.
+    log = load_samples(load, unlabelled);
+  }
   ModelCard card = candidate.card;
   if (const Status added = log ? add_own_levels(**log, card) : log.error(); !added)
     return Error{ErrorKind::Mismatch, added.error().message, added.error().cause};
