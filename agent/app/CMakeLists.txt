@@ -1,4 +1,4 @@
-add_executable(signet-agent broker_option.cpp main.cpp predict_command.cpp record_command.cpp)
+add_executable(signet-agent broker_option.cpp main.cpp measure_job.cpp predict_command.cpp record_command.cpp)
 target_link_libraries(signet-agent
   PRIVATE signet::agent_bench signet::agent_daemon signet::agent_doctor signet::agent_finder signet::agent_follow signet::agent_join signet::board_data signet::external_trainer signet::large_pages signet::predict
   signet::agent_label signet::agent_privacy signet::agent_record signet::start signet::warnings)

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 
+#include "agent/app/measure_job.hpp"
 #include "agent/app/predict_command.hpp"
 #include "agent/app/record_command.hpp"
 #include "agent/bench/bench.hpp"
@@ -271,10 +272,8 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
                      sample_loader(config, data));
   daemon.renew_data_by([data] { return data->renew(); },
                        [data](std::size_t samples) { data->confirm(samples); });
-  daemon.prepare_by({keep_backbone, [data, &config](const Job& job) {
-                       data->use_path(config.data_path_of(job.name));
-                       return data->measure(job.data);
-                     }});
+  daemon.prepare_by(
+      {keep_backbone, [data, &config](const Job& job) { return measure_job(config, *data, job); }});
   if (options.serve) daemon.stay([data] { data->release(); });
   daemon.on_rejection([config] {
     introduce_board(

@@ -121,7 +121,7 @@ CommandOptions add_label(CommandParser& parser, LabelOptions& options) {
                "Use this log file, folder or pattern, even without a configuration file");
   label.exclude("--job", "--data");
   label.option("--group", options.group, "VALUE",
-               "Limit the period to one machine of data.group; before the job's first model, write "
+               "Limit the period to one machine of data.group; before the job's first run, write "
                "COLUMN=VALUE");
   label.version_flag();
   return label;

@@ -1,5 +1,6 @@
 #include "agent/doctor/doctor.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <cstdlib>
@@ -16,6 +17,7 @@
 #include "agent/doctor/look_at_periods.hpp"
 #include "agent/doctor/look_at_storage.hpp"
 #include "agent/finder/finder.hpp"
+#include "agent/label/log_settings.hpp"
 #include "core/base/error.hpp"
 #include "core/input/sources.hpp"
 #include "core/kernels/tables.hpp"
@@ -43,6 +45,7 @@ struct CheckContext {
   std::optional<AgentTransport::Encryption> encryption = {};
   bool key_seen = true;  ///< the key was readable, or there is none
   bool limited = false;  ///< some checks need root or the service's user
+  std::vector<BoardLog> logs = {};
 };
 
 /// The error of a configuration file has a line for each wrong key, with its remedy.
@@ -136,8 +139,12 @@ Finding look_at_own_data(const CheckContext& context, const std::string& path) {
   const DataFiles machine = machine_files();
   DataFiles files{watched(machine.read), watched(machine.list), watched(machine.open)};
   files.renamed = context.config.renamed;
-  Finding finding = look_at_data(path, files, context.config.keep.any(),
-                                 context.config.privacy.epsilon_max.has_value());
+  const auto log = std::ranges::find(context.logs, path, &BoardLog::path);
+  const bool has_job = log != context.logs.end() && log->use() == PeriodUse::Labels;
+  const DataSpec of_job = has_job ? spec_of_jobs(*log) : DataSpec();
+  Finding finding =
+      look_at_data(path, files, context.config.keep.any(),
+                   context.config.privacy.epsilon_max.has_value(), has_job ? &of_job : nullptr);
   if (!denied && finding.level == Level::Problem && !exists(path) &&
       !stands_for_files(path, list_folder))
     finding.text = path + " does not exist";
@@ -224,9 +231,10 @@ Findings examine(const DoctorOptions& options, const std::string& state_folder, 
     findings.push_back(keys);
     for (Finding& finding : look_at_storage(context.config, state_folder))
       findings.push_back(std::move(finding));
+    if (!limited) context.logs = board_logs(context.config, state_folder);
     look_at_all_data(context, findings);
     if (!limited) look_at_intervals(context.config, state_folder, findings);
-    if (!limited) look_at_periods(context.config, state_folder, findings);
+    look_at_periods(context.config, context.logs, findings);
     if (auto budget = look_at_budget(context.config.privacy, state_folder, limited))
       findings.push_back(*std::move(budget));
     if (keys.level != Level::Problem)

@@ -13,6 +13,8 @@
 
 namespace signet {
 
+struct DataSpec;
+
 // Evaluates what the checks have found. No function here accesses the machine.
 
 /// Memory of an agent in training, in bytes per parameter: 21 for replica, momentum, gradient and
@@ -21,9 +23,10 @@ inline constexpr std::uint64_t kBytesPerParameter = 32;
 
 /// Summary of a board's data without a job, in the first format that has files at `path`. All
 /// columns of a table count as features. `keeps`: data.keep is set. `is_private`: the board takes
-/// only private jobs, which skip any number of bad rows.
+/// only private jobs, which skip any number of bad rows. `of_job` are the settings for a log that
+/// cannot be read without them; it may be null.
 Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps = false,
-                     bool is_private = false);
+                     bool is_private = false, const DataSpec* of_job = nullptr);
 
 /// `cgroup` is that of this process. `shown` is as for judge_service(), or "" without a service.
 Finding judge_memory(Result<std::uint64_t> available, const MemoryCgroup& cgroup = {},

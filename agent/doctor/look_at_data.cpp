@@ -124,6 +124,7 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
 /// Also accepts the tables that only a key of the job makes readable.
 Finding look_at_files(const std::string& path, const Format& format, DataSpec spec,
                       const Sources& sources, const DataFiles& files) {
+  if (spec.table.interval_ms > 0) return look_at_rows(path, format, spec, sources, files);
   if (format.has_columns())
     if (const auto ms = interval_of_long_table(sources.files[0], files))
       spec.table.interval_ms = *ms;
@@ -180,14 +181,18 @@ Finding look_at_path(const std::string& path, const DataFiles& files, bool rotat
 
 }  // namespace
 
-Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps, bool is_private) {
+Finding look_at_data(const std::string& path, const DataFiles& files, bool keeps, bool is_private,
+                     const DataSpec* of_job) {
   Finding all = look_at_path(path, files, true, keeps);
+  const bool needs_job = of_job != nullptr && all.level != Finding::Level::Ok;
+  const DataSpec rules = needs_job ? *of_job : DataSpec();
+  if (needs_job) all = look_at_path(path, files, true, keeps, rules);
   if (is_private && all.level == Finding::Level::Problem) {
     all = look_at_path(path, files, true, keeps, with_independent_rows({}));
     if (all.level == Finding::Level::Ok) all.level = Finding::Level::Warning;
   }
   if (all.level == Finding::Level::Ok || keeps) return all;
-  Finding current = look_at_path(path, files, false, false);
+  Finding current = look_at_path(path, files, false, false, rules);
   if (current.level == Finding::Level::Problem || current.text == all.text) return all;
   current.level = Finding::Level::Warning;
   current.details.push_back(

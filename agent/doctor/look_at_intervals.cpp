@@ -44,7 +44,7 @@ void look_at_intervals(const AgentConfig& config, const std::string& state_folde
                        Findings& findings) {
   DataFiles files = plain_files();
   files.renamed = config.renamed;
-  for (const ModelLabels& model : models_in_use(config, state_folder)) {
+  for (const ModelLabels& model : models_of_board(config, state_folder).in_use()) {
     const auto card = card_from_metadata(model.metadata, nullptr);  // An external model has none.
     if (!card || (card->data.table.interval_ms == 0 && !card->data.table.resamples())) continue;
     const auto own = config.job_paths.find(card->job);

@@ -37,6 +37,7 @@ Finding finding_of_survey(const BoardLog& log, const PeriodSurvey& survey) {
     for (std::string& line : period_lines(periods, table))
       finding.details.push_back(std::move(line));
     finding.advice = log.doubt_of_use(path);
+    if (finding.advice.empty()) finding.advice = log.doubt_of_sharing;
   }
   const std::vector<std::string> remarks = periods.remarks();
   finding.details.insert(finding.details.end(), remarks.begin(), remarks.end());
@@ -66,11 +67,11 @@ void look_at_log(const BoardLog& log, const DataFiles& files, Findings& findings
 
 }  // namespace
 
-void look_at_periods(const AgentConfig& config, const std::string& state_folder,
+void look_at_periods(const AgentConfig& config, const std::vector<BoardLog>& logs,
                      Findings& findings) {
   DataFiles files = plain_files();
   files.renamed = config.renamed;
-  for (const BoardLog& log : board_logs(config, state_folder))
+  for (const BoardLog& log : logs)
     if (has_tables(log, files)) look_at_log(log, files, findings);
 }
 

@@ -10,8 +10,8 @@
 
 namespace signet {
 
-/// `signet-agent label`: adds a period, or lists them. `service_folder` has the models of the
-/// packaged service.
+/// `signet-agent label`: adds a period or changes its end, or lists them. `service_folder` has the
+/// models of the packaged service.
 ///
 /// Exit codes: Usage for a wrong time or class, Configuration if the log is unknown, Data if the
 /// period does not fit the log or the table is wrong, and Other if the table cannot be written.

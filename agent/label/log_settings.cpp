@@ -2,50 +2,24 @@
 
 #include <algorithm>
 #include <span>
-#include <tuple>
 #include <utility>
 
 #include "agent/data/file_stamps.hpp"
+#include "agent/label/log_dates.hpp"
 #include "core/base/error.hpp"
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/periods/period_files.hpp"
 #include "core/input/periods/period_table.hpp"
-#include "core/input/periods/period_times.hpp"
 #include "core/input/rotated_logs.hpp"
 #include "core/input/table/csv_table.hpp"
-#include "core/input/table/date_order.hpp"
 #include "core/input/table/interval_table.hpp"
+#include "core/input/table/numbered_columns.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/time_columns.hpp"
 
 namespace signet {
 namespace log_settings_detail {
-
-/// Any job of the log knows how its times are written. Only one that reads periods has the rows
-/// and columns that matter.
-DataSpec spec_of_jobs(const BoardLog& log) {
-  DataSpec spec;
-  spec.format = text_format().name;
-  spec.normal_class = "normal";
-  if (log.jobs.empty() || log.jobs.front().spec.format != spec.format) return spec;
-  const DataSpec& known = log.jobs.front().spec;
-  spec.missing_codes = known.missing_codes;
-  spec.series.dates = known.series.dates;
-  spec.series.time_columns = known.series.time_columns;
-  spec.series.group_column = known.series.group_column;
-  spec.table.header = known.table.header;
-  spec.table.time_from = known.table.time_from;
-  if (log.use() == PeriodUse::None) return spec;
-  if (log.use() == PeriodUse::Labels) spec.normal_class = known.normal_class;
-  spec.feature_columns = numeric_features(known);
-  spec.series.gap_s = known.series.gap_s;
-  spec.table.interval_ms = known.table.interval_ms;
-  spec.table.resampling = known.table.resampling;
-  spec.table.sensor_columns = known.table.sensor_columns;
-  spec.table.value_column = known.table.value_column;
-  return spec;
-}
 
 /// The newest file may have just been begun.
 const Source& typical_file(const Sources& sources) {
@@ -70,45 +44,6 @@ Result<TableStart> start_of(const Source& file, const DataSpec& spec, const Data
                                  : open_table(reading, *bytes)->read_start();
 }
 
-bool needs_order(std::string_view cell) {
-  const auto time = parse_time(cell);
-  return time && (time->is_ambiguous() || order_shown_by(cell) != DateOrder::Unknown);
-}
-
-/// Reads dates until one proves the order. Unknown if they need none, or if it would be a guess.
-DateOrder order_of_dates(const TableStart& start, const Sources& sources, const DataSpec& spec,
-                         const DataFiles& files) {
-  constexpr std::size_t kJudgedMax = 20'000;
-  if (start.below.empty()) return DateOrder::Unknown;
-  const Cells& cells = start.below.back().cells;
-  const auto column =
-      static_cast<std::size_t>(std::ranges::find_if(cells, needs_order) - cells.begin());
-  DateOrder proven = DateOrder::Unknown;
-  Cells dates;
-  const auto visit = [&](const CsvRecord& record) -> Status {
-    if (column >= record.fields.size()) return {};
-    if (dates.size() < kJudgedMax) dates.emplace_back(record.fields[column]);
-    proven = order_shown_by(record.fields[column]);
-    return proven == DateOrder::Unknown ? Status() : Error{ErrorKind::Full, "this is enough"};
-  };
-  for (const Source& file : sources.files) {
-    if (column == cells.size() || proven != DateOrder::Unknown) return proven;
-    auto bytes = ByteStream::open(file.path, files);
-    if (!bytes) continue;  // The reading of the rows reports this.
-    Reading reading{spec, files, {.answers = false, .several = true}};
-    CsvTable table(reading, *bytes);
-    if (table.read_start()) std::ignore = table.read_records(visit, [] { return Status(); });
-  }
-  if (proven != DateOrder::Unknown) return proven;
-  const DateChoice choice = choose_date_order([&](DateOrder order) {
-    DateReading read;
-    for (const std::string& cell : dates)
-      if (const auto time = parse_time(cell, order)) read.ms.push_back(time->latest_utc_ms(0));
-    return read;
-  });
-  return choice.is_guess ? DateOrder::Unknown : choice.order;
-}
-
 Cells columns_of_numbers(const TableStart& start, const DataSpec& spec) {
   const Cells names = column_names(start.header, {});
   Cells numbers;
@@ -118,6 +53,7 @@ Cells columns_of_numbers(const TableStart& start, const DataSpec& spec) {
       if (i < line.cells.size()) cells.emplace_back(line.cells[i]);
     const bool is_usable = !names[i].empty() && names[i] != spec.series.group_column &&
                            std::ranges::count(names, names[i]) == 1 &&
+                           std::ranges::count(spec.ignored_columns, names[i]) == 0 &&
                            std::ranges::count(spec.series.time_columns, names[i]) == 0;
     if (is_usable && column_content(names[i], cells, spec.series.dates).kind == CellKind::Numbers)
       numbers.push_back(names[i]);
@@ -152,9 +88,11 @@ void add_interval(const Source& file, const TableStart& start, DataSpec& spec,
 Status complete_from_log(LogSettings& settings, bool has_job, const DataFiles& files) {
   DataSpec& spec = settings.spec;
   const Source& file = typical_file(settings.sources);
+  if (!has_job && spec.table.header.empty())
+    if (auto found = find_header(file, files, {}, spec); !found) return found;
   auto start = start_of(file, spec, files, Rows::AsWritten);
   if (!start) return start.error();
-  if (spec.series.dates == DateOrder::Unknown)
+  if (!has_job && spec.series.dates == DateOrder::Unknown)
     spec.series.dates = order_of_dates(*start, settings.sources, spec, files);
   if (!has_job && spec.series.group_column.empty())
     spec.series.group_column = shared_column(*start, settings.table, spec, files);
@@ -168,6 +106,31 @@ Status complete_from_log(LogSettings& settings, bool has_job, const DataFiles& f
 }
 
 }  // namespace log_settings_detail
+
+DataSpec spec_of_jobs(const BoardLog& log) {
+  DataSpec spec;
+  spec.format = text_format().name;
+  spec.normal_class = "normal";
+  if (log.jobs.empty() || log.jobs.front().spec.format != spec.format) return spec;
+  const DataSpec& known = log.jobs.front().spec;
+  spec.missing_codes = known.missing_codes;
+  spec.unreadable_max = known.unreadable_max;
+  spec.series.dates = known.series.dates;
+  spec.series.time_columns = known.series.time_columns;
+  spec.series.group_column = known.series.group_column;
+  spec.table.header = known.table.header;
+  spec.table.time_from = known.table.time_from;
+  if (log.use() == PeriodUse::None) return spec;
+  if (log.use() == PeriodUse::Labels) spec.normal_class = known.normal_class;
+  spec.feature_columns = numeric_features(known);
+  spec.ignored_columns = known.ignored_columns;
+  spec.series.gap_s = known.series.gap_s;
+  spec.table.interval_ms = known.table.interval_ms;
+  spec.table.resampling = known.table.resampling;
+  spec.table.sensor_columns = known.table.sensor_columns;
+  spec.table.value_column = known.table.value_column;
+  return spec;
+}
 
 Result<LogSettings> settings_of(const BoardLog& log, const std::string& group_column,
                                 const DataFiles& files) {
@@ -190,6 +153,13 @@ Result<LogSettings> settings_of(const BoardLog& log, const std::string& group_co
   const std::string typical = typical_file(settings.sources).path;
   for (Source& file : settings.sources.files) file.is_rotated = file.path != typical;
   return settings;
+}
+
+Error with_advice_on_job(const BoardLog& log, Error error) {
+  if (!log.jobs.empty() || error.cause != Cause::PeriodsWithoutTimes) return error;
+  return with_remedy(std::move(error),
+                     "if the job has data.time_from or data.time_column, start it once, so that "
+                     "this board knows it, or write the period into the table yourself");
 }
 
 }  // namespace signet

@@ -1,7 +1,6 @@
 #include "agent/label/new_line.hpp"
 
 #include <algorithm>
-#include <map>
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
@@ -27,12 +26,6 @@ Status check_word(const std::string& what, const std::string& word) {
   return {};
 }
 
-std::string cell_text(std::string text, char separator) {
-  if (text.find_first_of(std::string{separator, '"'}) == std::string::npos) return text;
-  replace_all(text, "\"", "\"\"");
-  return '"' + text + '"';
-}
-
 std::string with_year_first(const std::string& typed, const WrittenTime& time) {
   constexpr std::size_t kYearDigits = 4;
   const bool is_so =
@@ -40,12 +33,27 @@ std::string with_year_first(const std::string& typed, const WrittenTime& time) {
   return is_so ? typed : period_time_text(time);
 }
 
+/// As in a table, a date that proves its order goes before the log.
+DateOrder order_of_line(const NewLine& line, DateOrder of_log) {
+  if (of_log == DateOrder::YearFirst) return of_log;
+  for (const std::string* time : {&line.from, &line.to})
+    if (const DateOrder shown = order_shown_by(*time); shown != DateOrder::Unknown) return shown;
+  return of_log;
+}
+
 }  // namespace
 
-Result<NewLine> checked_line(NewLine line) {
+Period NewLine::period() const {
+  Period period = *parse_period(from, to, DateOrder::Unknown);
+  period.label = label;
+  period.group = group;
+  return period;
+}
+
+Result<NewLine> checked_line(NewLine line, DateOrder order_of_log) {
   for (std::string* text : {&line.from, &line.to, &line.label, &line.group})
     *text = std::string(trimmed(*text));
-  const auto period = parse_period(line.from, line.to, DateOrder::Unknown);
+  const auto period = parse_period(line.from, line.to, order_of_line(line, order_of_log));
   if (!period) return period.error();
   line.from = with_year_first(line.from, period->from);
   if (period->to) line.to = with_year_first(line.to, *period->to);
@@ -60,35 +68,10 @@ Result<NewLine> checked_line(NewLine line) {
   return line;
 }
 
-PeriodTable empty_table(const std::string& path, const NewLine& line) {
-  PeriodTable table{.path = path, .text = "from,to,label", .columns = {"from", "to", "label"}};
-  if (!line.group.empty()) {
-    table.text += "," + cell_text(line.group_column, table.separator);
-    table.columns.push_back(lower_case(composed(line.group_column)));
-  }
-  return table;
-}
-
-Result<std::string> with_line(const PeriodTable& table, const NewLine& line) {
-  std::map<std::string, std::string> cells{
-      {"from", line.from}, {"to", line.to}, {"label", line.label}};
-  if (!line.group.empty()) {
-    const std::string column = lower_case(composed(line.group_column));
-    if (std::ranges::count(table.columns, column) == 0)
-      return error_in(
-          {table.path}, ErrorKind::Mismatch,
-          "has no column " + quoted_text(line.group_column) + " for the group",
-          "add it to the header, and a cell to each line; an empty one means all groups");
-    cells.emplace(column, line.group);
-  }
-  std::string text = table.text;
-  const char* end = text.find("\r\n") != std::string::npos ? "\r\n" : "\n";
-  if (!text.ends_with('\n')) text += end;
-  for (const std::string& column : table.columns) {
-    if (&column != table.columns.data()) text += table.separator;
-    text += cell_text(cells[column], table.separator);
-  }
-  return text + end;
+std::string known_spelling(const std::string& label, const std::vector<std::string>& known) {
+  if (text_width(label) <= 1 || std::ranges::count(known, label) > 0) return label;
+  const auto alike = std::ranges::find(known, lower_case(label), lower_case);
+  return alike != known.end() ? *alike : label;
 }
 
 }  // namespace signet

@@ -1,8 +1,9 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
-#include "core/input/periods/period_table.hpp"
+#include "core/input/periods/period.hpp"
 
 namespace signet {
 
@@ -10,17 +11,18 @@ namespace signet {
 struct NewLine {
   std::string from, to, label;
   std::string group_column = {}, group = {};  ///< both "" if it is for all groups
+
+  /// Without a place; only after checked_line().
+  Period period() const;
 };
 
-/// Checks the texts. Times that a later edit of the table could make ambiguous are rewritten with
-/// the year first. Fails with Malformed, like parse_period(), or if no table could hold the label.
-Result<NewLine> checked_line(NewLine line);
+/// Checks the texts. Dates may be typed as the log has them, and are rewritten with the year first,
+/// so that no later edit of the table makes them ambiguous. Fails with Malformed, like
+/// parse_period(), or if no table could hold the label.
+Result<NewLine> checked_line(NewLine line, DateOrder order_of_log);
 
-/// A table that has only its header.
-PeriodTable empty_table(const std::string& path, const NewLine& line);
-
-/// The text of `table` with this line at its end, in the table's order of columns and with its
-/// separator and line ends. Fails with Mismatch if the table lacks the column of the line's group.
-Result<std::string> with_line(const PeriodTable& table, const NewLine& line);
+/// The first of the `known` classes that differs from `label` only in letter case, unless `label`
+/// itself is known. Single letters stay as they are.
+std::string known_spelling(const std::string& label, const std::vector<std::string>& known);
 
 }  // namespace signet

@@ -19,8 +19,9 @@ class TableFile {
   /// create a file where the folder's owner points it.
   bool is_new() const;
 
-  /// Replaces the file atomically by `text` in UTF-8, readable for all users. It keeps its owner; a
-  /// new one gets the owner of its folder, who may then correct it. Fails like write_public_file().
+  /// Replaces the file atomically by `text` in UTF-8. It keeps its owner, mode and access control
+  /// list. A new one is readable for all users, and gets the owner of its folder, who may then
+  /// correct it. Fails like write_file_atomically(). No other thread may create files meanwhile.
   Status write(const std::string& text) const;
 
  private:

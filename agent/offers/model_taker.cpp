@@ -10,6 +10,7 @@
 #include "agent/model/first_rows_file.hpp"
 #include "agent/model/later_rows.hpp"
 #include "agent/model/measurement.hpp"
+#include "agent/model/saved_jobs.hpp"
 #include "core/base/digest.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -109,6 +110,7 @@ void ModelTaker::receive(Instant now, ByteView frame) {
 void ModelTaker::take_offers(Instant now, ModelOffers offers) {
   coordinator_offers_ = true;
   use_name(offers.name);
+  for (const std::string& job : offers.retired_jobs) remove_saved_job(*files_, job);
   open_run_ = offers.open_run;
   reported_ = offers.report_digest;
   client_.set_offers(std::move(offers.offers));

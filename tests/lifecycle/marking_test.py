@@ -111,7 +111,7 @@ class Marking(FleetCase):
         alarm = max(csv.DictReader(said.stdout.splitlines()), key=lambda row: float(row["score"]))
         self.assertLess(alarm["from"], MIDNIGHT.isoformat())
         self.assertGreater(alarm["to"], MIDNIGHT.isoformat())
-        self.assertRegex(self.label(alarm["from"], alarm["to"], "clog"), r"(?s)marked \d+ rows.*  bar: .*job 'odd'")
+        self.assertRegex(self.label(alarm["from"], alarm["to"], "clog"), r"(?s)marked \d+ rows.*  bar: .*job 'j'")
 
     def check_predictions(self, service: Service) -> None:
         def classes() -> list[str]:

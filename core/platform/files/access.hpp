@@ -23,4 +23,9 @@ inline constexpr unsigned kMayRead = 4, kMayEnter = 1;
 /// file system has no such lists. Only on Linux.
 Result<bool> grant_access(const std::string& path, const std::string& user, unsigned rights);
 
+/// The access control list of a file in the kernel's form; "" if it has none. Follows no link.
+std::string access_list_of(const std::string& path);
+/// Gives a file such a list. Fails with Missing, Denied or Unavailable.
+Status set_access_list(const std::string& path, const std::string& list);
+
 }  // namespace signet

@@ -55,11 +55,24 @@ Status write_list(const std::string& path, const AccessList& list) {
                                       static_cast<std::uint16_t>(rights), who.second};
     bytes.append(reinterpret_cast<const char*>(&entry), sizeof entry);
   }
-  if (::lsetxattr(path.c_str(), kAttribute, bytes.data(), bytes.size(), 0) == 0) return {};
-  return system_error(errno, path, "its access control list cannot be written");
+  return set_access_list(path, bytes);
 }
 
 }  // namespace access_detail
+
+std::string access_list_of(const std::string& path) {
+  std::string list(XATTR_SIZE_MAX, '\0');
+  const ssize_t size =
+      ::lgetxattr(path.c_str(), access_detail::kAttribute, list.data(), list.size());
+  list.resize(size < 0 ? 0 : static_cast<std::size_t>(size));
+  return list;
+}
+
+Status set_access_list(const std::string& path, const std::string& list) {
+  if (::lsetxattr(path.c_str(), access_detail::kAttribute, list.data(), list.size(), 0) == 0)
+    return {};
+  return system_error(errno, path, "its access control list cannot be written");
+}
 
 Result<bool> grant_access(const std::string& path, const std::string& user, unsigned rights) {
   using namespace access_detail;

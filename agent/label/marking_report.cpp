@@ -1,0 +1,119 @@
+#include "agent/label/marking_report.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <span>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "agent/label/label_output.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
+#include "core/data/array.hpp"
+#include "core/data/names.hpp"
+
+namespace signet {
+namespace label_detail {
+
+std::string rows_text(const Marking& marking) {
+  const Period& period = marking.period;
+  const LogPeriods& periods = *marking.survey.periods;
+  const std::string rows = counted(periods.rows_of(period), "row");
+  std::string text = place_text(period.place) + ": " +
+                     (marking.has_new_end ? "changed the end, and " : "") +
+                     (period.label.empty() ? "left out " + rows
+                                           : "marked " + rows + " as " + quoted_text(period.label));
+  if (period.outlasts(*periods.newest(), 0))
+    text += ", and all later ones until " +
+            (period.to ? period_time_text(*period.to) : "you repeat this command with an end");
+  return text + "\n";
+}
+
+std::string contrast_text(const PeriodSurvey& survey, const std::vector<Contrast>& contrasts) {
+  constexpr std::size_t kShown = 3;
+  if (contrasts.empty()) return "";
+  std::string text = "these columns differ most from normal there:\n";
+  for (const Contrast& one : std::span(contrasts).first(std::min(kShown, contrasts.size())))
+    text += fmt::format("  {}: about {} in {} % of the rows; normal is {} to {}\n",
+                        printable(survey.columns[one.column]), value_text(double{one.median}),
+                        std::lround(100 * one.share), value_text(double{one.low}),
+                        value_text(double{one.high}));
+  return text;
+}
+
+std::string next_step(const BoardLog& log) {
+  if (log.use() == PeriodUse::Labels)
+    return "the next run of the job " + quoted_text(log.jobs.front().name) + " uses it\n";
+  std::string faults = "a job from `signet init --faults` uses it in its next run\n";
+  if (log.use() == PeriodUse::None) return faults;
+  return "the job " + quoted_text(log.jobs.front().name) + " leaves it out of its training; " +
+         faults;
+}
+
+/// The faults that the tables and the models had before.
+std::vector<std::string> earlier_faults(const Marking& marking) {
+  std::vector<std::string> names;
+  for (const auto& [path, table] : marking.survey.periods->tables())
+    for (const Period& period : table.periods)
+      if (&period != &marking.period || marking.has_new_end) names.push_back(period.label);
+  for (const KnownJob& job : marking.log.jobs)
+    if (job.use == PeriodUse::Labels)
+      names.insert(names.end(), job.spec.class_names.begin(), job.spec.class_names.end());
+  std::erase(names, "");
+  std::erase(names, marking.settings.spec.normal_class);
+  sort_classes(names);
+  return names;
+}
+
+void warn_of_fault(const Marking& marking, bool differs) {
+  const std::string place = place_text(marking.period.place), &label = marking.period.label;
+  if (label.empty() || lower_case(label) == lower_case(marking.settings.spec.normal_class)) return;
+  if (marking.survey.normal.width() == 0) {
+    log_warning("the log has no normal rows to compare with; check the times in {}", place);
+  } else if (!differs) {
+    log_warning(
+        "no column clearly differs from normal in this period, and a wrong hour would teach "
+        "nothing; compare the times with the log's clock, and correct them in {}",
+        place);
+  }
+  const std::vector<std::string> faults = earlier_faults(marking);
+  if (!faults.empty() && std::ranges::count(faults, label) == 0)
+    log_warning("the class {} is new beside {}; if it is a typing error, correct it in {}",
+                quoted_text(label), names_text(faults), place);
+}
+
+/// Warns if the period covers other rows than its owner may expect.
+void warn_of_reach(const Marking& marking) {
+  const Period& period = marking.period;
+  const WrittenTime& newest = *marking.survey.periods->newest();
+  if (period.to && period.outlasts(newest, kMsPerDay))
+    log_warning(
+        "the period ends in the future, {} after the log's last row; if that is a typing error, "
+        "repeat this command with the right end",
+        counted(static_cast<std::uint64_t>(ms_between(newest, *period.to) / kMsPerDay), "day"));
+  if (const auto& groups = marking.survey.groups; groups.size() > 1)
+    log_warning("the period labels the rows of {}; to limit it to one, add the column {} in {}",
+                names_text({groups.begin(), groups.end()}),
+                quoted_text(marking.settings.spec.series.group_column), place_text(period.place));
+  for (const std::string& doubt :
+       {marking.log.doubt_of_sharing, marking.log.doubt_of_use(marking.settings.table)})
+    if (!doubt.empty()) log_warning("{}", doubt);
+}
+
+}  // namespace label_detail
+
+ExitCode report_marking(const Marking& marking) {
+  using namespace label_detail;
+  const PeriodSurvey& survey = marking.survey;
+  const std::vector<Contrast> contrasts = contrasts_of(survey.watched, survey.normal);
+  const ExitCode code =
+      answer(rows_text(marking) + contrast_text(survey, contrasts) + next_step(marking.log));
+  for (const std::string& remark : survey.remarks) log_warning("{}", remark);
+  warn_of_fault(marking, !contrasts.empty());
+  warn_of_reach(marking);
+  return code;
+}
+
+}  // namespace signet

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "agent/label/period_survey.hpp"
+#include "core/config/exit_code.hpp"
+
+namespace signet {
+
+/// A period that the command has written.
+struct Marking {
+  const BoardLog& log;
+  const LogSettings& settings;
+  const PeriodSurvey& survey;  ///< has watched the period
+  const Period& period;        ///< in the tables of `survey`
+  bool has_new_end = false;    ///< its line was there before
+};
+
+/// Prints the rows of the period, the columns that differ there, and the next step. Warns of what
+/// may be a mistake.
+ExitCode report_marking(const Marking& marking);
+
+}  // namespace signet
