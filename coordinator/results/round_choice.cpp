@@ -24,6 +24,8 @@ RoundReason choose_by_results(const RoundEvidence& run) {
 
 RoundReason choose_round(const RoundEvidence& evidence) {
   if (evidence.needs_last) return RoundReason::JobNeedsLast;
+  if (evidence.has_periods && (evidence.continues || !evidence.last_lacks_a_board))
+    return RoundReason::JobHasPeriods;
   if (evidence.boards_have_changed) return RoundReason::BoardsHaveChanged;
   // That class may have no held-out rows.
   if (evidence.only_last_knows_a_class) return RoundReason::OnlyLastKnowsAClass;
@@ -41,6 +43,8 @@ RoundReason choose_round(const RoundEvidence& evidence) {
 const char* reason_text(RoundReason reason) {
   switch (reason) {
     case RoundReason::JobNeedsLast: return "the job has local layers or no planned end";
+    case RoundReason::JobHasPeriods:
+      return "the best result does not show which model knows the marked periods";
     case RoundReason::BoardsHaveChanged: return "other boards have evaluated the best one";
     case RoundReason::OnlyLastKnowsAClass: return "it knows a class that the best one does not";
     case RoundReason::OnlyLastIsUseful:

@@ -10,6 +10,9 @@ struct RoundEvidence {
   bool needs_last = false;  ///< see may_offer_earlier_model()
   bool classifies = false;
   bool continues = false;  ///< it trains the job's last good model further
+  /// Its labels come from periods, and it continues or has no test data. No marked row is held out,
+  /// so the best model is only the one with the fewest false alarms.
+  bool has_periods = false;
   /// It trains a new built-in classifier, regression or forecast, and only held-out samples judge
   /// it. Such a classifier prefers its last model unless that does harm, and such a regression or
   /// forecast prefers its best model without any margin. Other runs prefer their best model unless
@@ -39,6 +42,7 @@ struct RoundEvidence {
 enum class RoundReason {
   // For the last model:
   JobNeedsLast,
+  JobHasPeriods,
   BoardsHaveChanged,
   OnlyLastKnowsAClass,
   OnlyLastIsUseful,

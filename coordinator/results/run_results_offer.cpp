@@ -5,13 +5,15 @@
 #include "coordinator/round/attendance.hpp"
 #include "core/base/margins.hpp"
 #include "core/data/names.hpp"
+#include "core/job/result_stops.hpp"
 
 namespace signet {
 namespace {
 
 /// See RoundEvidence::is_plain.
 bool is_plain_job(const Job& job) {
-  return !job.stop.patience && !job.privacy.enabled() && external_parameters(job.model) == 0 &&
+  const bool has_patience = job.stop.patience && stops_by_result(job);
+  return !has_patience && !job.privacy.enabled() && external_parameters(job.model) == 0 &&
          job.model.loss != LossKind::Reconstruction;
 }
 
@@ -64,6 +66,8 @@ RoundEvidence RunResults::gather_evidence() const {
       .needs_last = !may_offer_earlier_model(job),
       .classifies = last.score.accuracy.has_value(),
       .continues = machine_.continues(),
+      .has_periods =
+          takes_labels_from_periods(job.data) && (machine_.continues() || !setup_.has_test_data),
       .is_plain = is_plain_job(job) && !machine_.continues() && !setup_.has_test_data,
       .boards_have_changed = boards_have_changed(),
       .last_lacks_a_board = !of_last.absent.empty(),

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/text.hpp"
+#include "core/job/result_stops.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
@@ -24,9 +25,10 @@ std::optional<std::string> RunEnd::stop_condition(Instant now, const BestEvaluat
            (done < rounds_max_ ? "; ended early, because the result had stopped improving" : "");
   if (now >= wall_end()) return "wall time is over";
   // Includes evaluations before a restart, because agents may know already that the run is over.
-  if (run_.job.stop.target_accuracy && best.score >= run_.job.stop.target_accuracy)
+  const bool result_counts = stops_by_result(run_.job);
+  if (result_counts && run_.job.stop.target_accuracy && best.score >= run_.job.stop.target_accuracy)
     return "target accuracy reached";
-  if (run_.job.stop.patience && best.since >= *run_.job.stop.patience)
+  if (result_counts && run_.job.stop.patience && best.since >= *run_.job.stop.patience)
     return std::string("no better test ") +
            (has_accuracy(run_.job.model.loss) ? "accuracy" : "loss") + " in " +
            std::to_string(*run_.job.stop.patience) + " evaluations";

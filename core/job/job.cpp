@@ -12,6 +12,7 @@
 #include "core/job/media_checks.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/job/privacy_keys.hpp"
+#include "core/job/result_stops.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {
@@ -336,7 +337,7 @@ Status check_test_data(const Job& job, bool has_test_data) {
                  "the coordinator cannot evaluate a model with per-board layers (trainable = "
                  "\"local\"); leave out --data, and set evaluate.holdout = 0.1"};
   if (has_test_data || job.evaluate.holdout) return {};
-  if (!job.stop.target_accuracy && !job.stop.patience) return {};
+  if (!stops_by_result(job)) return {};
   return Error{ErrorKind::Mismatch,
                std::string("stop.target_accuracy and stop.patience need test data; give --data, ") +
                    (job.privacy.enabled() ? "" : "set evaluate.holdout = 0.1 in the job, ") +

@@ -14,6 +14,7 @@
 #include "core/data/whitening.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
+#include "core/job/result_stops.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
@@ -460,6 +461,7 @@ void check_stop(const Job& job, Rules& rules) {
              {"stop.target_accuracy", "model.loss"},
              "is given, but accuracy is measured only with model.loss = \"softmax_cross_entropy\": "
              "leave stop.target_accuracy out");
+  if (!stops_by_result(job)) return;
   needs_evaluations("stop.target_accuracy", job.stop.target_accuracy.has_value());
   needs_evaluations("stop.patience", job.stop.patience.has_value());
 }

@@ -17,6 +17,10 @@ TEST_CASE("each choice of a round has its reason", "[coordinator][results]") {
   };
   const std::vector<Row> rows{
       {JobNeedsLast, true, {.needs_last = true, .last_is_useful = false}},
+      {JobHasPeriods, true, {.classifies = true, .has_periods = true, .last_does_harm = true}},
+      {JobHasPeriods, true, {.continues = true, .has_periods = true, .best_is_start = true}},
+      {JobHasPeriods, true, {.continues = true, .has_periods = true, .last_lacks_a_board = true}},
+      {LastLacksABoard, false, {.has_periods = true, .last_lacks_a_board = true}},
       {BoardsHaveChanged, true, {.boards_have_changed = true, .last_is_useful = false}},
       {OnlyLastKnowsAClass, true, {.last_is_useful = false, .only_last_knows_a_class = true}},
       {LastIsNotUseful, false, {.last_is_useful = false, .best_is_useful = false}},

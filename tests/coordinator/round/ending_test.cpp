@@ -465,4 +465,22 @@ TEST_CASE("a stop request during the goodbyes ends the wait and changes no figur
   CHECK(fixture.summaries[0].confirmed == 1);
 }
 
+TEST_CASE("a job with periods ignores its target accuracy and its patience",
+          "[coordinator][round]") {
+  Job job = short_job(1000);
+  job.evaluate.every = 5;
+  job.data.normal_class = "0";
+  job.data.label_column = GENERATE("", "state");
+  SECTION("the target") {
+    job.stop.target_accuracy = 0.9;
+  }
+  SECTION("the patience") {
+    job.stop.patience = 1;
+  }
+  RoundFixture fixture(job, test::restarted_state(30, {}));
+  fixture.step(Evaluated{RoundId{30}, {1.0, 1}});
+  if (job.stop.patience) fixture.step(Evaluated{RoundId{35}, {1.0, 1}});
+  CHECK((fixture.last<Goodbye>("*") == nullptr) == job.data.label_column.empty());
+}
+
 }  // namespace signet

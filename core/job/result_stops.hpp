@@ -1,0 +1,29 @@
+// stop.target_accuracy and stop.patience end a run by its result. A job with periods ignores them:
+// it holds out no marked row, so a model that has learned no fault has the best accuracy.
+#pragma once
+
+#include <string>
+
+#include "core/job/job.hpp"
+
+namespace signet {
+
+/// True if the job has one of the two keys, and does not ignore it.
+inline bool stops_by_result(const Job& job) {
+  return (job.stop.target_accuracy || job.stop.patience) && !takes_labels_from_periods(job.data);
+}
+
+/// Sentences that name the keys that the job has but ignores; "" if there are none.
+inline std::string ignored_stops_warning(const Job& job) {
+  const bool has_target = job.stop.target_accuracy.has_value();
+  const bool has_patience = job.stop.patience.has_value();
+  if (stops_by_result(job) || !(has_target || has_patience)) return "";
+  const bool has_both = has_target && has_patience;
+  return std::string("The run ignores ") + (has_target ? "stop.target_accuracy" : "") +
+         (has_both ? " and " : "") + (has_patience ? "stop.patience" : "") +
+         ", because a job with periods holds out no marked rows, so its accuracy does not show "
+         "whether a fault is learned. Remove " +
+         (has_both ? "these keys" : "this key") + " from the job.";
+}
+
+}  // namespace signet
