@@ -52,4 +52,27 @@ TEST_CASE("a board's report has printable reasons and finite figures", "[wire]")
   CHECK_FALSE(got.score.loss);
 }
 
+TEST_CASE("a report without alarms differs from none", "[wire]") {
+  const AlarmReport two{38, {{"clog", 3, 0}, {"Lager \"heiß\"", 7, 6}}};
+  for (const auto& alarms :
+       {std::optional<AlarmReport>(), std::optional(AlarmReport()), std::optional(two)}) {
+    const ModelMessage message = ModelReport{{}, 1, {{.job = "pumps", .alarms = alarms}}};
+    const auto decoded = received(message);
+    REQUIRE(decoded);
+    CHECK((*decoded == message));
+  }
+}
+
+TEST_CASE("a report of alarms stays within its limits", "[wire]") {
+  AlarmReport sent{250, {{"no day", 0, 0}, {"a\nb\x1b", 200, 200}}};
+  sent.classes.resize(3 * kAlarmClassesMax, {"clog", 1, 1});
+  const auto decoded = received(ModelReport{{}, 1, {{.job = "pumps", .alarms = sent}}});
+  REQUIRE(decoded);
+  const AlarmReport got =
+      std::get<ModelReport>(*decoded).models.at(0).alarms.value_or(AlarmReport());
+  CHECK(got.left_out_percent == 100);
+  CHECK(got.classes.size() == kAlarmClassesMax);
+  CHECK((got.classes.at(0) == ClassAlarms{"a?b?", kAlarmDays, kAlarmDays - 1}));
+}
+
 }  // namespace signet::model_messages_test
