@@ -7,13 +7,20 @@
 #include <fmt/format.h>
 
 #include "cli/runs_tables.hpp"
+#include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/alarm_words.hpp"
 #include "core/base/short_number.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
 namespace board_models_detail {
 
-std::string result_text(const ModelScore& score) {
+std::string result_text(const ModelAnswer& model, const TextLayout& layout) {
+  const ModelScore& score = model.score;
+  // A board that reports its alarms holds out no marked rows.
+  if (model.is_of_faults && !layout.is_full())
+    return score_text(score, {}, model.alarms ? Measure::FalseAlarms : Measure::Mistakes);
   if (score.balanced_accuracy)
     return fmt::format("{:.1f} % balanced", 100 * *score.balanced_accuracy);
   if (score.accuracy) return fmt::format("{:.1f} %", 100 * *score.accuracy);
@@ -57,13 +64,46 @@ std::string left_out_line(const BoardModelsAnswer& board, const ModelAnswer& mod
       model.offered.empty() ? model.id : model.offered);
 }
 
-TableRow row_of(const BoardModelsAnswer& board, const ModelAnswer& model) {
+std::string alarm_lines(const BoardModelsAnswer& board, const ModelAnswer& model) {
+  if (!model.alarms) return "";
+  std::string text;
+  for (const ClassAlarms& one : model.alarms->classes)
+    text += fmt::format("{}: unanswered alarms: {}\n", model.job, alarms_text(board.name, one));
+  if (!text.empty())
+    text += fmt::format("{}: to confirm or dismiss them, run `{}` on {}\n", model.job, kListAlarms,
+                        quoted_text(board.name));
+  return text;
+}
+
+/// For each job with periods, the rows that its boards leave out, and those that do not report.
+std::string report_lines(std::span<const BoardModelsAnswer> boards) {
+  std::map<std::string, std::vector<std::string>> silent;
+  for (const BoardModelsAnswer& board : boards)
+    for (const ModelAnswer& model : board.models) {
+      if (model.alarms) silent.try_emplace(model.job);
+      if (model.alarms_unknown) silent[model.job].push_back(board.name);
+    }
+  std::string text;
+  for (const auto& [job, names] : silent) {
+    if (const std::string shares = left_out_text(boards, job); !shares.empty())
+      text += fmt::format("{}: rows near alarms are left out: {}\n", job, shares);
+    if (!names.empty())
+      text += fmt::format(
+          "{}: alarms are not reported by {}; an older agent or a board with a privacy budget "
+          "sends no report\n",
+          job, names_text(names));
+  }
+  return text;
+}
+
+TableRow row_of(const BoardModelsAnswer& board, const ModelAnswer& model,
+                const TextLayout& layout) {
   const std::string& run = model.id.empty() ? model.run : model.id;
   return {model.job.empty() ? "-" : model.job,
           board.name,
           run.empty() ? "-" : run,
           date_text(model.since.value_or(0)),
-          result_text(model.score) + (model.loses_to_trivial ? " (worse than trivial)" : ""),
+          result_text(model, layout) + (model.loses_to_trivial ? " (worse than trivial)" : ""),
           live_text(model),
           state_text(model),
           contact_text(board)};
@@ -90,20 +130,22 @@ std::string models_table(std::span<const BoardModelsAnswer> boards, const TextLa
   std::string reasons;
   bool has_live_errors = false;
   for (const BoardModelsAnswer& board : boards) {
-    if (board.models.empty()) rows.push_back(row_of(board, ModelAnswer()));
+    if (board.models.empty()) rows.push_back(row_of(board, ModelAnswer(), layout));
     const bool has_own_job = std::ranges::any_of(
         board.models, [](const ModelAnswer& one) { return one.state != ModelState::OtherData; });
     for (const ModelAnswer& model : board.models) {
       if (has_own_job && model.state == ModelState::OtherData) continue;
-      rows.push_back(row_of(board, model));
+      rows.push_back(row_of(board, model, layout));
       has_live_errors = has_live_errors || model.live_error;
       if (model.left_out_percent > 0) reasons += left_out_line(board, model);
+      reasons += alarm_lines(board, model);
       if (model.state != ModelState::Current && model.state != ModelState::OtherData &&
           !model.reason.empty())
         reasons += fmt::format("{}{}: {}\n", board.name,
                                model.offered.empty() ? "" : ", run " + model.offered, model.reason);
     }
   }
+  reasons += report_lines(boards);
   std::ranges::stable_sort(rows, {}, [](const TableRow& row) { return row.front(); });
   const bool all_connected = std::ranges::all_of(boards, &BoardModelsAnswer::connected);
   TextTable table({{"JOB"},

@@ -7,6 +7,7 @@
 
 #include "cli/runs_tables.hpp"
 #include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/alarm_words.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
 #include "core/platform/process/environment.hpp"
@@ -60,6 +61,14 @@ void add_live_error(const Models& models, TextTable& table) {
                                        short_number(trivial / count), counted(boards, "board"))});
 }
 
+/// The coordinator hears of a machine's fault only with the next run.
+const char* state_text(const JobHealth& job, const FleetModels& fleet) {
+  if (!job.healthy) return "NEEDS ATTENTION";
+  const bool is_of_faults = std::ranges::any_of(
+      fleet.runs, [&job](const RunResult& run) { return run.job == job.name && run.is_of_faults; });
+  return is_of_faults ? "no problems with the training" : "no problems";
+}
+
 }  // namespace job_summary_detail
 
 std::string health_line(const JobHealth& job) {
@@ -79,21 +88,23 @@ std::vector<std::string> remedy_lines(const JobHealth& job) {
 
 void add_result_summary(const RunResult& run, TextTable& table) {
   std::string text = result_in_use_text(run);
-  if (run.trivial.known()) text += "; trivial answer " + score_figure(run.trivial, run.targets);
+  if (run.trivial.known() && !run.is_of_faults)
+    text += "; trivial answer " + score_figure(run.trivial, run.targets);
   if (run.is_untested) text = "untested, because all held-out samples have one class";
-  table.add({"result", text}, shown_if(run.score.known()));
+  const bool leads_with_false_alarms = run.is_of_faults && run.false_alarms.in_1000;
+  table.add({"result", text}, shown_if(run.score.known() && !leads_with_false_alarms));
   const auto add = [&table](const char* label, const std::string& finding) {
     table.add({label, finding}, shown_if(!finding.empty()));
   };
-  add("false alarms", false_alarms_text(run.false_alarms, run.adapted.known()));
-  add("weakest", weakest_text(run.weakest, Audience::Terminal));
+  add("false alarms", false_alarms_text(run.false_alarms, run.adapted.known(), run.is_of_faults));
+  add("weakest", weakest_text(run.weakest, Audience::Terminal, run.is_of_faults));
   add("new classes", new_classes_text(run.new_classes));
   for (const std::string& warning : run.warnings) table.add({"warning", warning});
 }
 
 std::string add_job_summary(const JobHealth& job, const FleetModels& fleet, TextTable& table) {
   using namespace job_summary_detail;
-  table.add_lines(job.name + (job.healthy ? ": no problems\n" : ": NEEDS ATTENTION\n"));
+  table.add_lines(job.name + ": " + state_text(job, fleet) + "\n");
   table.add({"health", job.text});
   for (const std::string& line : remedy_lines(job)) table.add({"remedy", line});
   const std::vector<Models> groups = models_in_use(job.name, fleet);
@@ -101,6 +112,8 @@ std::string add_job_summary(const JobHealth& job, const FleetModels& fleet, Text
   if (groups.empty()) return "";
   const auto run = std::ranges::find(fleet.runs, groups.front().front()->run, &RunResult::run);
   if (run != fleet.runs.end()) add_result_summary(*run, table);
+  const std::string left_out = left_out_text(fleet.boards, job.name);
+  table.add({"left out", "rows near alarms: " + left_out}, shown_if(!left_out.empty()));
   add_live_error(groups.front(), table);
   return run != fleet.runs.end() ? run->id : "";
 }

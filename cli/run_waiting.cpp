@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <csignal>
 #include <optional>
+#include <span>
 #include <string>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -16,6 +18,7 @@
 #include "cli/wrapping.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/alarm_words.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
@@ -156,35 +159,48 @@ bool is_awaited(const BoardModelsAnswer& board, const std::string& id) {
          });
 }
 
-/// "" if the coordinator does not answer any more, which does not change the run's result.
-std::string await_boards(const Asked& asked, const std::string& id) {
+/// The boards' models, once they have answered the offer of this run, if it has one. None if the
+/// coordinator does not answer any more, which does not change the run's result.
+std::vector<BoardModelsAnswer> await_boards(const Asked& asked, const std::string& id) {
   const auto coordinator = connect_to(asked);
   const Instant until = steady_now() + kBoardsWaitMax;
   for (Pause pause; coordinator; pause()) {
-    const auto boards = ask_for_models(*coordinator);
+    auto boards = ask_for_models(*coordinator);
     if (!boards) break;
     if (steady_now() >= until ||
         std::ranges::none_of(*boards, [&id](const auto& board) { return is_awaited(board, id); }))
-      return offer_summary(*boards, id);
+      return *std::move(boards);
   }
-  return "";
+  return {};
+}
+
+std::string false_alarms_of(const RunResult& run) {
+  return false_alarms_text(run.false_alarms, run.adapted.known(), run.is_of_faults);
+}
+
+/// True if the first line of the result has the false alarms.
+bool leads_with_false_alarms(const RunResult& run) {
+  return run.good && run.is_of_faults && run.false_alarms.in_1000;
 }
 
 /// What a classifier finds.
-std::string finding_lines(const RunResult& run) {
+std::string finding_lines(const RunResult& run, std::span<const BoardModelsAnswer> boards) {
   const auto line = [](const char* start, const std::string& finding) {
     return finding.empty() ? "" : start + finding + "\n";
   };
-  return line("its false alarms are ", false_alarms_text(run.false_alarms, run.adapted.known())) +
-         line("its weakest class is ", weakest_text(run.weakest, stdout_audience())) +
+  return line("its false alarms are ", leads_with_false_alarms(run) ? "" : false_alarms_of(run)) +
+         line("its weakest class is ",
+              weakest_text(run.weakest, stdout_audience(), run.is_of_faults)) +
          line(run.new_classes.size() == 1 ? "it has the new class " : "it has the new classes ",
-              new_classes_text(run.new_classes));
+              new_classes_text(run.new_classes)) +
+         line("rows near alarms are left out: ", left_out_text(boards, run.job));
 }
 
 /// The run's findings, warnings and slow boards, and its job's health if the coordinator still
 /// answers.
-std::string closing_lines(const Asked& asked, const RunResult& run) {
-  std::string text = finding_lines(run);
+std::string closing_lines(const Asked& asked, const RunResult& run,
+                          std::span<const BoardModelsAnswer> boards) {
+  std::string text = finding_lines(run, boards);
   for (const std::string& line : run.warnings) text += "warning: " + line + "\n";
   for (const std::string& line : run.slow_boards) text += line + "\n";
   const auto coordinator = connect_to(asked);
@@ -214,9 +230,12 @@ std::string ending_text(const EndedRun& ended) {
   const char* subject = run.is_of_network ? " (network alone)" : "";
   const std::string result = run.score.known() ? ": " + result_in_use_text(run) + subject : "";
   if (!run.withheld.empty()) return "is done, but its model is withheld";
+  if (leads_with_false_alarms(run)) return "is done: false alarms in " + false_alarms_of(run);
   if (run.good) return "is done" + result;
-  return "is done, but its model is not clearly better than the trivial answer" + result +
-         " against " + score_figure(run.trivial, run.targets);
+  std::string useless = "is done, but its model is not clearly better than the trivial answer";
+  if (run.is_of_faults) return useless;
+  return useless + result + (leads_with_adapted(run) ? ", against " : " against ") +
+         score_figure(run.trivial, run.targets);
 }
 
 std::string fitted(const std::string& lines, const TextLayout& layout) {
@@ -234,13 +253,15 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   if (!ended) return answer_failed(ended.error());
   const ExitCode code = code_of(*ended);
   const bool is_good = code == ExitCode::Done && !ended->result.awaits_faults;
-  const std::string boards =
-      is_good ? await_boards(briefly, id) : "no earlier model on the boards is replaced\n";
+  // A board's decision brings its report of alarms, so the health is asked for afterwards.
+  const std::vector<BoardModelsAnswer> boards = await_boards(briefly, id);
+  const std::string offer =
+      is_good ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
   const ExitCode shown =
       show_answer(asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n",
                                            id, to_string(ended->result.state), is_good)
-                             : fitted(fmt::format("run {} {}\n{}{}", id, ending_text(*ended),
-                                                  boards, closing_lines(briefly, ended->result)),
+                             : fitted(fmt::format("run {} {}\n{}{}", id, ending_text(*ended), offer,
+                                                  closing_lines(briefly, ended->result, boards)),
                                       asked.layout()));
   return code == ExitCode::Done ? shown : code;
 }

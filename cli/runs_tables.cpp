@@ -35,9 +35,29 @@ std::string remark_lines(const RunResult& run) {
   return text;
 }
 
-std::string worst_text(const RunResult& run) {
-  if (run.worst_board.empty()) return "-";
-  return run.worst_board + ": " + score_figure(run.worst, run.targets);
+std::string worst_text(const RunResult& run, Measure measure) {
+  const bool has_no_mistake = measure != Measure::Usual && run.worst.accuracy >= 1;
+  if (run.worst_board.empty() || has_no_mistake) return "-";
+  return run.worst_board + ": " + score_figure(run.worst, run.targets, measure);
+}
+
+ModelScore shown_trivial(const RunResult& run, const TextLayout& layout) {
+  return measure_in(layout, run) == Measure::Usual ? run.trivial : ModelScore();
+}
+
+/// False if a terminal would show only dashes, because of jobs for faults.
+bool shows_trivial(std::span<const RunResult> runs, const TextLayout& layout) {
+  return layout.is_full() || std::ranges::none_of(runs, &RunResult::is_of_faults) ||
+         std::ranges::any_of(runs,
+                             [&](const auto& run) { return shown_trivial(run, layout).known(); });
+}
+
+/// A class without evaluated samples has no figure, and the normal one has its false alarms.
+std::string class_text(const ClassAnswer& one, const RunResult& run, Measure measure) {
+  if (measure == Measure::Usual || !one.accuracy) return score_text({one.accuracy}, {});
+  if (one.name == run.false_alarms.normal_class)
+    return score_text({one.accuracy}, {}, Measure::FalseAlarms);
+  return "recall " + score_text({one.accuracy}, {});
 }
 
 /// "" unless the result needs a warning.
@@ -119,8 +139,11 @@ void add_settings(const RunResult& run, std::size_t column, Section& settings) {
 
 std::string result_in_use_text(const RunResult& run) {
   if (run.is_untested) return "untested";
-  if (leads_with_adapted(run)) return score_text(run.adapted, run.targets) + ", adapted";
-  return score_text(run.score, run.targets);
+  if (run.is_of_faults && run.false_alarms.in_1000)
+    return "false alarms " + false_alarms_count_text(run.false_alarms);
+  if (leads_with_adapted(run))
+    return score_text(run.adapted, run.targets, measure_of(run)) + ", adapted";
+  return score_text(run.score, run.targets, measure_of(run));
 }
 
 std::string date_text(std::int64_t time) {
@@ -142,15 +165,16 @@ std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout
                    {"ROUNDS", Shown::IfRoom},
                    {"BOARDS", Shown::IfRoom},
                    {"RESULT"},
-                   {"TRIVIAL"},
+                   {"TRIVIAL", shown_if(detail::shows_trivial(runs, layout))},
                    {"WORST BOARD", Shown::IfRoom},
                    {"MODEL", Shown::Detail}});
   std::string errors;
   for (const RunResult& run : runs) {
-    table.add({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
-               detail::rounds_text(run), std::to_string(run.agents),
-               detail::result_text(run, layout), score_figure(run.trivial, run.targets),
-               detail::worst_text(run), detail::or_dash(detail::model_of(run))});
+    table.add(
+        {run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
+         detail::rounds_text(run), std::to_string(run.agents), detail::result_text(run, layout),
+         score_figure(detail::shown_trivial(run, layout), run.targets),
+         detail::worst_text(run, measure_in(layout, run)), detail::or_dash(detail::model_of(run))});
     if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed || run.awaits_faults)
       errors += "run " + run.id + ": " + run.ended + "\n";
     errors += detail::verdict_line(run);
@@ -179,17 +203,20 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
   add("training time", [](const R& r) { return human_time(r.training_s); });
   add("voting rule", [](const R& r) { return detail::or_dash(r.rule); });
   add("result", [&layout](const R& r) { return detail::result_text(r, layout); });
-  add("trivial answer", [](const R& r) { return score_text(r.trivial, r.targets); });
+  if (detail::shows_trivial(runs, layout))
+    add("trivial answer",
+        [&layout](const R& r) { return score_text(detail::shown_trivial(r, layout), r.targets); });
   detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
   for (std::size_t i = 0; i < runs.size(); ++i) {
+    const Measure measure = measure_in(layout, runs[i]);
     for (const BoardResult& one : runs[i].boards)
-      boards.set(
-          one.name, i,
-          score_text(one.score, runs[i].targets) +
-              (one.adapted.known() ? ", adapted " + score_figure(one.adapted, runs[i].targets)
-                                   : ""));
+      boards.set(one.name, i,
+                 score_text(one.score, runs[i].targets, measure) +
+                     (one.adapted.known()
+                          ? ", adapted " + score_figure(one.adapted, runs[i].targets, measure)
+                          : ""));
     for (const ClassAnswer& one : runs[i].classes)
-      classes.set(one.name, i, score_text({one.accuracy}, {}));
+      classes.set(one.name, i, detail::class_text(one, runs[i], measure));
     detail::add_settings(runs[i], i, settings);
   }
   settings.drop_equal_rows();

@@ -80,7 +80,8 @@ std::string judged_rows(const StatusAnswer& s) {
            quality_rows(quality);
   const bool earlier = !is_open(s.state) && quality.round > 0 && quality.round != s.round;
   const bool with_loss = quality.score.accuracy && quality.score.loss;
-  return result_row(quality, earlier ? "after " + counted(quality.round, "round") : "") +
+  return result_row(quality, Audience::Pipe,
+                    earlier ? "after " + counted(quality.round, "round") : "") +
          subject_rows(quality, result_model(s)) +
          (with_loss ? table_row("test loss", human_loss(*quality.score.loss)) : "") +
          quality_rows(quality);
@@ -215,7 +216,8 @@ std::string result_details(const StatusAnswer& s) {
   std::string text = judged_rows(s) + test_class_rows(s) + holdout_rows(s) + difference_rows(s);
   if (is_open(s.state)) text += live_rows(s);
   if (!s.model.empty()) text += table_row("trained model", s.model);
-  if (!s.best_model.empty()) text += best_row(KeptModel{s.best_model, 0, s.best}, s.quality);
+  if (!s.best_model.empty())
+    text += best_row(KeptModel{s.best_model, 0, s.best}, s.quality, Audience::Pipe);
   text += table_row("training time", human_time(s.training_s));
   if (is_open(s.state) || s.serving)
     text += table_row("coordinator up for", human_time(s.uptime_s));
@@ -228,9 +230,10 @@ std::string shown_samples(const AgentAnswer& a) {
 }
 
 /// Results of the model on held-out samples.
-std::string shown_holdout(const AgentAnswer& a) {
+std::string shown_holdout(const AgentAnswer& a, Measure measure) {
   if (a.holdout_samples == 0) return "-";
-  const auto figure = [](const ModelScore& score) {
+  const auto figure = [measure](const ModelScore& score) {
+    if (measure != Measure::Usual) return score_text(score, {}, measure);
     if (score.accuracy) return shown("{:.1f} %", score.accuracy, 100);
     return score.mean_error ? "error " + human_error(*score.mean_error) : score_text(score, {});
   };
@@ -250,7 +253,7 @@ bool has_holdout(const AgentAnswer& a) {
   return a.holdout_samples > 0;
 }
 
-TableRow row_of(const AgentAnswer& a) {
+TableRow row_of(const AgentAnswer& a, Measure measure) {
   return {a.name,
           a.shown_state(),
           shown("{:.1f} s", a.heard_s),
@@ -263,7 +266,7 @@ TableRow row_of(const AgentAnswer& a) {
           shown("{:.0f} %", a.mismatch, 100),
           std::to_string(a.weight),
           shown_refusals(a.refused),
-          shown_holdout(a),
+          shown_holdout(a, measure),
           shown_budget(a.budget),
           a.remark};
 }
@@ -298,7 +301,8 @@ std::string agents_note(const StatusAnswer& s, std::span<const AgentAnswer> agen
                        layout.width);
 }
 
-std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout) {
+std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout,
+                         Measure measure) {
   using std::ranges::any_of;
   TextTable table({{"AGENT"},
                    {"STATE"},
@@ -315,11 +319,12 @@ std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& 
                    {"HOLDOUT", shown_if(any_of(agents, has_holdout))},
                    {"EPSILON LEFT", shown_if(any_of(agents, has_budget))},
                    {"REMARK"}});
-  for (const AgentAnswer& agent : agents) table.add(row_of(agent));
+  for (const AgentAnswer& agent : agents) table.add(row_of(agent, measure));
   return table.text(layout);
 }
 
-std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout) {
+std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout,
+                               Measure measure) {
   if (agents.empty()) return "no boards yet\n";
   const auto if_any = [&](const auto& has_value) {
     return shown_if(std::ranges::any_of(agents, has_value));
@@ -334,8 +339,8 @@ std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLa
                    {"EPSILON LEFT", if_any(has_budget)},
                    {"REMARK", if_any([](const AgentAnswer& a) { return !a.remark.empty(); })}});
   for (const AgentAnswer& a : agents)
-    table.add({a.name, a.shown_state(), shown_samples(a), shown_holdout(a), shown_budget(a.budget),
-               a.remark});
+    table.add({a.name, a.shown_state(), shown_samples(a), shown_holdout(a, measure),
+               shown_budget(a.budget), a.remark});
   return table.text(layout);
 }
 

@@ -6,6 +6,7 @@
 
 #include "cli/job_summary.hpp"
 #include "cli/text_table.hpp"
+#include "coordinator/console/fault_figures.hpp"
 #include "coordinator/control/answers.hpp"
 
 namespace signet {
@@ -14,9 +15,11 @@ namespace signet {
 std::string status_table(const StatusAnswer& status, const TextLayout& layout = {},
                          const FleetModels& fleet = {});
 /// A header, and a line for each agent.
-std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout = {});
+std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout = {},
+                         Measure measure = Measure::Usual);
 /// The same for agents of a state file, which contains their results, but not their votes.
-std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout = {});
+std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout = {},
+                               Measure measure = Measure::Usual);
 /// For a terminal, a line that says which run the figures of these tables describe; otherwise "".
 std::string agents_note(const StatusAnswer& status, std::span<const AgentAnswer> agents,
                         const TextLayout& layout);

@@ -3,6 +3,7 @@
 
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
+#include "cli/runs_tables.hpp"
 #include "cli/watch.hpp"
 #include "cli/watch_tables.hpp"
 #include "coordinator/control/protocol.hpp"
@@ -24,15 +25,17 @@ Result<std::string> running_agents(const CoordinatorLink& coordinator, const Ask
   const auto status = coordinator.ask(status_question(), read_status);
   if (!status) return status.error();
   const TextLayout layout = asked.layout();
-  const std::string table =
-      is_open(status->state) ? agents_table(agents, layout) : saved_agents_table(agents, layout);
+  const Measure measure = measure_in(layout, status->quality);
+  const std::string table = is_open(status->state) ? agents_table(agents, layout, measure)
+                                                   : saved_agents_table(agents, layout, measure);
   return table + agents_note(*status, agents, layout);
 }
 
 std::string saved_agents(const SavedRun& run, const Asked& asked) {
   if (asked.json) return agents_json(run.agents, AnswerOf::StateFile);
   const TextLayout layout = asked.layout();
-  return saved_agents_table(run.agents, layout) + agents_note(run.status, run.agents, layout);
+  return saved_agents_table(run.agents, layout, measure_in(layout, run.status.quality)) +
+         agents_note(run.status, run.agents, layout);
 }
 
 ExitCode run_agents(const Asked& asked) {

@@ -21,10 +21,10 @@ std::string result_file(const SimulateReport& r) {
 
 std::string judged_rows(const SimulateReport& r, Audience audience) {
   const Quality& quality = r.trace.quality;
-  return (quality.score.loss ? result_row(quality) + subject_rows(quality, result_file(r))
+  return (quality.score.loss ? result_row(quality, audience) + subject_rows(quality, result_file(r))
                              : table_row("test accuracy", r.held_out ? "too few held-out samples"
                                                                      : "no test data")) +
-         quality_rows(quality, audience) + last_model_row(r.trace.last, quality);
+         quality_rows(quality, audience) + last_model_row(r.trace.last, quality, audience);
 }
 
 /// Boards of a private job send no loss.
@@ -40,19 +40,20 @@ std::string loss_or_privacy_row(const SimulateReport& r) {
 }
 
 /// Tells a file from that of the result.
-std::string file_note(const SimulateReport& r, const std::string& path) {
+std::string file_note(const SimulateReport& r, const std::string& path, Audience audience) {
   if (const auto board = r.files.board_of_path.find(path); board != r.files.board_of_path.end())
     return "  (what " + board->second + " would use)";
   const Quality& quality = r.trace.quality;
   if (!quality.is_earlier || !r.trace.last.known()) return "";
-  return "  (" + score_text(r.trace.last, quality.targets) + " after the last round)";
+  return "  (" + score_text(r.trace.last, quality.targets, measure_for(quality, audience)) +
+         " after the last round)";
 }
 
-std::string model_rows(const SimulateReport& r) {
+std::string model_rows(const SimulateReport& r, Audience audience) {
   std::string rows;
   for (const std::string& path : r.files.paths)
-    rows += table_row(rows.empty() ? "model" : "", path + file_note(r, path));
-  return rows + best_row(r.files.best, r.trace.quality);
+    rows += table_row(rows.empty() ? "model" : "", path + file_note(r, path, audience));
+  return rows + best_row(r.files.best, r.trace.quality, audience);
 }
 
 Json json_score(const ModelScore& score) {
@@ -106,8 +107,9 @@ std::string simulate_table(const SimulateReport& r, Audience audience) {
          table_row("peak memory", r.memory_peak_bytes > 0
                                       ? human_bytes(static_cast<double>(r.memory_peak_bytes))
                                       : "unknown") +
-         table_row("digest", to_hex(t.digest)) + model_rows(r) +
-         (r.comparison ? comparison_tables(*r.comparison, t) : board_table(t.adapted, t.quality));
+         table_row("digest", to_hex(t.digest)) + model_rows(r, audience) +
+         (r.comparison ? comparison_tables(*r.comparison, t)
+                       : board_table(t.adapted, t.quality, measure_for(t.quality, audience)));
 }
 
 std::string simulate_json(const SimulateReport& r, bool rows) {

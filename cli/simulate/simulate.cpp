@@ -21,6 +21,7 @@
 #include "core/data/holdout/holdout.hpp"
 #include "core/job/job_card.hpp"
 #include "core/job/open_sizes.hpp"
+#include "core/job/result_stops.hpp"
 #include "core/job/short_run.hpp"
 #include "core/model/network.hpp"
 #include "core/model/spec.hpp"
@@ -59,6 +60,7 @@ class Watcher {
   Watcher(const SimulateCommand& command, const Job& job)
       : display_(command.progress), rounds_(job.stop.rounds), agents_(job.round.agents) {
     figures_.has_accuracy = has_accuracy(job.model.loss);
+    figures_.is_of_faults = !job.data.normal_class.empty();
   }
 
   void show(const TraceRow& row) {
@@ -152,9 +154,11 @@ void evaluate_directly(const Job& job, const ReadyFleet& fleet, Trace& trace) {
   if (scorer.boards().empty()) return;
   QualityWatch watch(job);
   watch.add_evaluation(RoundId{trace.rounds}, scorer.quality());
-  const WeakestClass weakest = trace.quality.weakest;
-  trace.quality = watch.quality();
-  trace.quality.weakest = weakest;
+  const Quality of_run = std::exchange(trace.quality, watch.quality());
+  trace.quality.weakest = of_run.weakest;
+  // Only these say whether the faults are learned.
+  if (of_run.is_of_faults)
+    for (const std::string& text : of_run.warnings) add_warning_once(text, trace.quality);
   trace.last = trace.quality.score;
   if (trace.quality.samples < kGroupMin * trace.quality.boards)
     trace.quality.warnings.push_back("The result is rough, because it comes from only " +
@@ -268,7 +272,7 @@ Status check_judging(const SimulateCommand& command, const Job& job, bool has_te
   if (command.compare) return Error{ErrorKind::Missing, "--compare needs test data: " + remedy};
   if (command.plot_path && job.model.loss != LossKind::Reconstruction)
     return Error{ErrorKind::Missing, "--plot needs test data: " + remedy};
-  if (job.stop.target_accuracy || job.stop.patience)
+  if (stops_by_result(job))
     return Error{ErrorKind::Mismatch,
                  "stop.target_accuracy and stop.patience need test data: " + remedy};
   log_info("the model's quality is not measured, because there are no test data; {}", remedy);

@@ -32,7 +32,8 @@ FinishedRun finished_run(const Job& job, std::uint64_t number, std::int64_t time
           .withhold_days = round.withhold_days,
           .boards_min = round.retrain_share ? round.quorum : round.agents,
           .settings = settings_digest(folders, number),
-          .is_useful = false};
+          .is_useful = false,
+          .normal_class = job.data.normal_class};
 }
 
 /// Leaves out boards that were revoked or renamed since. Fails like parse_job().
@@ -51,9 +52,13 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
   for (const AgentAnswer& agent : run.agents) {
     const bool is_in = run.participants.contains(agent.name);
     if (!models.knows(agent.name) || (!is_in && agent.attendance.took_part())) continue;
+    // Alarms withhold no run.
+    const bool only_looks_shrunken =
+        agent.attendance.absence == Absence::ShrunkenLog &&
+        models.deployments().has_left_out_the_rest(run.status.job, agent.name, agent.samples);
     // A forecast falls back on the trivial answer by itself.
     attendance.boards[agent.name] = {
-        .attendance = agent.attendance,
+        .attendance = only_looks_shrunken ? Attendance() : agent.attendance,
         .odd = agent.odd,
         .loses_to_trivial = agent.loses_to_trivial && !run.status.quality.is_of_network,
         .samples = agent.samples,

@@ -45,7 +45,7 @@ std::string figures_title(const ModelScore& score, const Quality& quality,
   return fmt::format("\n{} on {} (lower is better)\n", what, samples);
 }
 
-std::string board_table(const AdaptedResults& results, const Quality& quality) {
+std::string board_table(const AdaptedResults& results, const Quality& quality, Measure measure) {
   using board_table_detail::Row;
   if (results.boards.empty()) return "";
   std::vector<Row> rows = board_table_detail::shown_boards(results);
@@ -57,12 +57,18 @@ std::string board_table(const AdaptedResults& results, const Quality& quality) {
   std::size_t width = 0;
   for (const Row& row : rows) width = std::max(width, row.board.size());
   constexpr const char* kRow = "  {:<{}} {:>8} {:>11} {:>11}\n";
-  std::string text = figures_title(results.all.shared, quality, samples) +
-                     fmt::format(kRow, "board", width, "samples", "shared", "adapted");
+  const auto figure = [&](const ModelScore& score) {
+    return measure != Measure::Usual && score.accuracy ? wrong_in_1000(*score.accuracy)
+                                                       : score_figure(score, quality.targets);
+  };
+  const std::string title =
+      measure == Measure::Usual
+          ? figures_title(results.all.shared, quality, samples)
+          : fmt::format("\nNumber of {} in 1,000, on {}\n", noun_of(measure), samples);
+  std::string text = title + fmt::format(kRow, "board", width, "samples", "shared", "adapted");
   for (const Row& row : rows)
     text +=
-        fmt::format(kRow, row.board, width, row.samples, score_figure(row.shared, quality.targets),
-                    score_figure(row.adapted, quality.targets));
+        fmt::format(kRow, row.board, width, row.samples, figure(row.shared), figure(row.adapted));
   if (results.adapted_boards == results.boards.size()) return text;
   return text +
          "  A dash means no result, usually because the board has no adapted model; see its "

@@ -102,7 +102,9 @@ void ProgressDisplay::show(Instant now, const ProgressFigures& figures) {
   }
   std::optional<double> left;
   if (pace_ > 0) left = static_cast<double>(figures.report.rounds - done) / pace_;
-  print(now, progress_line(figures, left));
+  ProgressFigures shown = figures;
+  if (rewrite_ && figures.is_of_faults) shown.has_accuracy = false;
+  print(now, progress_line(shown, left));
 }
 
 void ProgressDisplay::show_waiting(Instant now, const std::string& status) {

@@ -19,6 +19,7 @@ struct ProgressFigures {
   std::size_t agents_wanted = 0;
   std::optional<Traffic> traffic;  ///< of the coordinator; none: not shown
   bool has_accuracy = true;        ///< otherwise the test error or loss is shown
+  bool is_of_faults = false;       ///< a terminal then shows the test loss too
 };
 
 /// Such as "round 412/705 acc 87.1 % loss 0.312 rate 3.1e-04 agents 4/4 up 29.3 MB down ...".

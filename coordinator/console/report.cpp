@@ -30,9 +30,9 @@ std::string against_float32(const std::optional<double>& bytes, double float32) 
                      human_bytes(one_way), one_way / *bytes);
 }
 
-std::string judged_row(const FinalReport& r) {
+std::string judged_row(const FinalReport& r, Audience audience) {
   if (r.quality.score.loss)
-    return result_row(r.quality) +
+    return result_row(r.quality, audience) +
            subject_rows(r.quality, r.quality.is_earlier && r.best ? r.best->path : r.model_path);
   const std::string none = r.rounds == 0       ? "no round was done"
                            : r.boards_evaluate ? "not known: no board evaluated the last model"
@@ -51,8 +51,8 @@ std::string report_table(const FinalReport& r, Audience audience) {
   const RunSummary& s = r.summary;
   std::string slow;
   for (const std::string& line : r.slow_boards) slow += table_row("slow board", line);
-  return table_row("ended", s.why) + judged_row(r) + quality_rows(r.quality, audience) +
-         last_model_row(r.last, r.quality) +
+  return table_row("ended", s.why) + judged_row(r, audience) + quality_rows(r.quality, audience) +
+         last_model_row(r.last, r.quality, audience) +
          table_row("rounds", fmt::format("{} in {}  ({:.1f} per second)", r.rounds,
                                          human_time(s.elapsed_s), r.rounds_per_second())) +
          slow +
@@ -63,7 +63,8 @@ std::string report_table(const FinalReport& r, Audience audience) {
          table_row("float32 means", "whole gradients in each round; FedAvg needs fewer rounds") +
          table_row("all replicas equal", replicas_equal_text(r)) +
          table_row("digest", to_hex(s.digest)) + table_row("trained model", model_text(r)) +
-         best_row(r.best, r.quality) + board_table(r.adapted, r.quality);
+         best_row(r.best, r.quality, audience) +
+         board_table(r.adapted, r.quality, measure_for(r.quality, audience));
 }
 
 std::string report_json(const FinalReport& r) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/control/model_use.hpp"
 #include "coordinator/control/remarks.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/control/saved_quality.hpp"
@@ -70,6 +71,7 @@ Status add_evaluation(Store& store, const Job& job, StatusAnswer& answer) {
   }
   quality.targets = error_units(job.model, job.data);
   quality.is_of_network = job.data.series.derive == Derive::Changes;
+  quality.is_of_faults = !job.data.normal_class.empty();
   answer.test = quality.score;
   answer.holdout_share = job.evaluate.holdout;
   return {};
@@ -116,6 +118,7 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   answer.rounds = job->stop.rounds;
   answer.agents_wanted = job->round.agents;
   answer.quorum = job->round.quorum;
+  answer.model_use = model_use_of(*job);
   if (auto told = add_last_round(store, answer); !told) return told.error();
   if (auto told = add_evaluation(store, *job, answer); !told) return told.error();
   if (const auto plan = privacy_plan(*job)) {

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "coordinator/control/answer.hpp"
+#include "coordinator/control/model_use.hpp"
 #include "coordinator/control/words.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/text.hpp"
@@ -224,6 +225,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.best = figures.best;
   answer.model_outcome = figures.model_outcome;
   answer.offered_model = figures.offered_model;
+  answer.model_use = model_use_of(machine.job());
   add_holdout(machine, answer);
   add_test_classes(machine, figures.tested, answer);
   answer.loss_ratio = status.loss_ratio;

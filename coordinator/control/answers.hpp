@@ -126,6 +126,7 @@ struct StatusAnswer {
   ModelOutcome model_outcome = {};
   std::string offered_model;              ///< the file that boards get: `model` or `best_model`
   std::vector<std::string> retired_jobs;  ///< which `jobs` leaves out
+  ModelUse model_use = {};                ///< only for the page, so `--json` lacks it
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/control/alarm_words.hpp"
 #include "coordinator/control/model_answers.hpp"
+#include "coordinator/deployment/withholding.hpp"
 #include "core/base/text.hpp"
+#include "core/wire/reasons.hpp"
 
 namespace signet {
 namespace board_problems_detail {
@@ -26,6 +29,7 @@ class Search {
         look_at_model(board, record, *connection);
     if (stale_days_ > 0) found_[Problem::NoNewData].detail = counted(stale_days_, "day");
     look_at_declines();
+    look_at_alarms();
   }
 
   std::map<Problem, Affected> problems() && { return std::move(found_); }
@@ -69,7 +73,8 @@ class Search {
     if (absence == Absence::ShrunkenLog)
       add(Problem::ShrunkenLog, board, detail, matters || job_.last.needs_all);
     if (absence == Absence::NoTrainer) add(Problem::NoTrainer, board, detail);
-    if (absence == Absence::UnfitData) add(Problem::UnfitData, board, detail);
+    if (absence == Absence::UnfitData)
+      add(is_about_alarms(detail) ? Problem::OnlyAlarms : Problem::UnfitData, board, detail);
   }
 
   void look_at_model(const std::string& board, const BoardRecord& record,
@@ -82,6 +87,7 @@ class Search {
     if (model == models.end() && is_member && job_.good_run != 0 && connection.report_digest != 0)
       add(Problem::NoModel, board);
     if (model == models.end() || (!is_member && model->run.empty())) return;
+    if (model->alarms_unknown) add(Problem::AlarmsUnknown, board, "", false);
     for (const Problem kind : problems_of(*model))
       add(kind, board, kind == Problem::Failed ? model->reason : "", needs_action(kind, *model));
     if (model->state == ModelState::Pending && facts_.now - connection.since >= kArrivalMax &&
@@ -103,6 +109,21 @@ class Search {
     const auto members = std::ranges::count_if(
         affected.boards, [this](const std::string& board) { return job_.boards.contains(board); });
     if (2 * members > std::ssize(job_.boards)) affected.urgent = affected.boards;
+  }
+
+  /// The alarms of a job's board count while it is away, because the fault may be the reason.
+  void look_at_alarms() {
+    std::vector<std::string> texts;
+    for (const auto& [board, record] : facts_.deployments.record().boards) {
+      const auto model = std::ranges::find(record.models, name_, &BoardModel::job);
+      if (model == record.models.end() || !model->alarms || model->alarms->classes.empty())
+        continue;
+      if (!job_.boards.contains(board) && connection_of(board) == nullptr) continue;
+      add(Problem::UnansweredAlarms, board);
+      for (const ClassAlarms& one : model->alarms->classes)
+        texts.push_back(alarms_text(board, one));
+    }
+    if (!texts.empty()) found_[Problem::UnansweredAlarms].detail = list_text(texts, kBoardsNamed);
   }
 
   void look_at_data(const std::string& board, const BoardModel& model) {

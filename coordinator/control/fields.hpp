@@ -19,6 +19,7 @@ void each_finding_field(Answer& a, Visit&& visit) {
   visit.later("false_alarms_in_1000", a.false_alarms.in_1000);
   visit.later("normal_samples", a.false_alarms.samples);
   visit.later("new_classes", a.new_classes);
+  visit.later("is_of_faults", a.is_of_faults);
 }
 
 template <typename Answer, typename Visit>
@@ -103,6 +104,13 @@ void each_recall_field(Answer& a, Visit&& visit) {
   visit("boards", a.boards);
   visit.later("board_count", a.board_count);
   visit.later("held_out_boards", a.held_out_boards);
+}
+
+template <typename Answer, typename Visit>
+void each_class_alarms_field(Answer& a, Visit&& visit) {
+  visit("name", a.name);
+  visit("days", a.days);
+  visit("newest_age_days", a.newest_age_days);
 }
 
 template <typename Answer, typename Visit>

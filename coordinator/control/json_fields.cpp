@@ -128,4 +128,25 @@ bool from_json_value(const Json& json, ClassMistakes& value) {
   return reader.wrong.empty();
 }
 
+Json to_json_value(const std::optional<AlarmReport>& report) {
+  if (!report) return nullptr;
+  Json classes = Json::array();
+  for (const ClassAlarms& one : report->classes)
+    each_class_alarms_field(one, FieldWriter{classes.emplace_back(Json::object())});
+  return {{"left_out_percent", report->left_out_percent}, {"classes", std::move(classes)}};
+}
+
+bool from_json_value(const Json& json, AlarmReport& value) {
+  FieldReader reader{json, ""};
+  reader("left_out_percent", value.left_out_percent);
+  reader("classes", value.classes);
+  return reader.wrong.empty();
+}
+
+bool from_json_value(const Json& json, ClassAlarms& value) {
+  FieldReader reader{json, ""};
+  each_class_alarms_field(value, reader);
+  return reader.wrong.empty();
+}
+
 }  // namespace signet

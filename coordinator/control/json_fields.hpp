@@ -13,6 +13,7 @@
 #include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/base/json.hpp"
 #include "core/base/mistakes.hpp"
+#include "core/wire/model_messages.hpp"
 
 namespace signet {
 
@@ -35,6 +36,9 @@ Json to_json_value(const std::vector<ClassMistakes>& classes);
 bool from_json_value(const Json& json, ClassMistakes& value);
 Json to_json_value(const Quality& quality);
 bool from_json_value(const Json& json, Quality& value);
+Json to_json_value(const std::optional<AlarmReport>& report);
+bool from_json_value(const Json& json, AlarmReport& value);
+bool from_json_value(const Json& json, ClassAlarms& value);
 
 /// null if unknown.
 template <typename T>

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/deployment/task_label.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/margins.hpp"
 
@@ -32,6 +34,9 @@ void each_model_field(Model& m, Visit&& visit) {
   visit.later("loses_to_trivial", m.loses_to_trivial);
   visit.later("balanced_accuracy", m.score.balanced_accuracy);
   visit.later("is_rollback", m.is_rollback);
+  visit.later("alarms", m.alarms);
+  visit.later("alarms_unknown", m.alarms_unknown);
+  visit.later("is_of_faults", m.is_of_faults);
 }
 
 template <typename Board, typename Visit>
@@ -85,6 +90,7 @@ ModelAnswer in_use(const BoardModel& model) {
   answer.live_trivial_error = model.live_trivial_error;
   answer.live_forecasts = model.live_forecasts;
   answer.left_out_percent = model.left_out_percent;
+  answer.alarms = model.alarms;
   return answer;
 }
 
@@ -111,6 +117,12 @@ void set_held_back(const SavedOffer& offer, ModelAnswer& answer) {
   answer.state = ModelState::HeldBack;
   answer.offered = offer.offer.run_name;
   answer.reason = "its data were far from those of most boards, so it keeps its model";
+}
+
+/// A board without a model has no alarms, but one with a privacy budget hides whether it has one.
+bool has_unknown_alarms(const ModelAnswer& model, const JobRecord* job) {
+  const bool may_have_model = !model.run.empty() || model.state == ModelState::Private;
+  return job != nullptr && job->classes.label == kLabelOfPeriods && may_have_model && !model.alarms;
 }
 
 }  // namespace model_answers_detail
@@ -143,8 +155,10 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
     if (answered && model->unfit && (of_job == nullptr || !of_job->boards.contains(board)))
       one.state = ModelState::OtherData;
   }
-  for (auto& [job, model] : jobs)
+  for (auto& [job, model] : jobs) {
+    model.alarms_unknown = has_unknown_alarms(model, deployments.job(job));
     if (const SavedOffer* offer = deployments.held_back(job, board)) set_held_back(*offer, model);
+  }
   std::erase_if(jobs, [&](const auto& one) { return deployments.schedule(one.first).is_retired; });
   // Such an agent may have models of jobs that are not known here.
   if (jobs.empty() && known.support != ModelSupport::Offers)
@@ -178,8 +192,12 @@ bool needs_action(Problem problem, const ModelAnswer& model) {
 }
 
 void name_runs(std::span<const RunResult> runs, std::span<BoardModelsAnswer> boards) {
+  std::set<std::string_view> of_faults;
+  for (const RunResult& run : runs)
+    if (run.is_of_faults) of_faults.insert(run.run);
   for (BoardModelsAnswer& board : boards)
     for (ModelAnswer& model : board.models) {
+      model.is_of_faults = of_faults.contains(model.run);
       if (model.run.empty() || !model.id.empty()) continue;
       const auto found = std::ranges::find(runs, model.run, &RunResult::run);
       if (found != runs.end()) model.id = found->id;

@@ -28,10 +28,13 @@ struct ModelAnswer {
   ModelScore score = {};                   ///< on the board's held-out samples
   std::optional<double> live_error = {}, live_trivial_error = {};  ///< see BoardModel
   std::uint64_t live_forecasts = 0;
-  std::uint64_t left_out_percent = 0;  ///< see BoardModel
-  std::uint64_t declines = 0;          ///< offers that it has declined in a row
-  bool loses_to_trivial = false;       ///< on the board's held-out samples
-  bool is_rollback = false;            ///< the newest offer is a deployed earlier run
+  std::uint64_t left_out_percent = 0;      ///< see BoardModel
+  std::uint64_t declines = 0;              ///< offers that it has declined in a row
+  bool loses_to_trivial = false;           ///< on the board's held-out samples
+  bool is_rollback = false;                ///< the newest offer is a deployed earlier run
+  std::optional<AlarmReport> alarms = {};  ///< see BoardModel
+  bool alarms_unknown = false;  ///< the job has periods, but the board does not report its alarms
+  bool is_of_faults = false;    ///< see Quality; name_runs() sets it
 
   bool operator==(const ModelAnswer&) const = default;
 };
@@ -58,7 +61,8 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
 std::vector<Problem> problems_of(const ModelAnswer& model);
 /// False if one of those problems is only a remark, because the owner could do nothing about it.
 bool needs_action(Problem problem, const ModelAnswer& model);
-/// Adds the ids that boards do not know, because their models were not offered to them.
+/// Adds the ids that boards do not know, because their models were not offered to them, and
+/// marks the models of jobs for faults.
 void name_runs(std::span<const RunResult> runs, std::span<BoardModelsAnswer> boards);
 
 // {"version": 1, "ask": "models", "after": "NAME"} is answered with {"boards": [...], "more":

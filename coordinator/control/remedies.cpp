@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "coordinator/control/alarm_words.hpp"
 #include "coordinator/control/words.hpp"
 #include "coordinator/deployment/task_label.hpp"
 #include "coordinator/deployment/withholding.hpp"
@@ -178,6 +179,11 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
               "The reason: " + affected.detail + ". " + on + "check data.path or data.paths." +
                   name + " in agent.toml, and correct what this finds",
               kDoctor};
+    case Problem::OnlyAlarms:
+      return {
+          "unanswered alarms leave no normal rows: " + names,
+          "Confirm or dismiss the alarms, then start the job again. " + on + "they are listed by",
+          kListAlarms};
     case Problem::ShrunkenLog: return of_shrunken("a shrunken log: " + names + why, affected, job);
     case Problem::TooSlow:
       return {"too slow: " + names,
@@ -195,6 +201,12 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::NoNewData:
       return {"no new data for " + affected.detail + ": " + names,
               on + "restart the program that writes the log."};
+    case Problem::UnansweredAlarms:
+      return {"unanswered alarms: " + affected.detail,
+              "Confirm or dismiss the alarms; the next run takes the answers into account. " + on +
+                  "they are listed by",
+              kListAlarms};
+    case Problem::AlarmsUnknown: return {"alarms are not reported by " + names};
     case Problem::LastingAnomaly: return of_lasting_anomaly(affected, name, deployments);
     case Problem::SharedKey:
       return {"two boards use one key: " + names, "Let the copy join again, with a token from",
@@ -242,6 +254,22 @@ bool may_return(const ClassRecall& lost, const JobRecord& job) {
                              [&job](const std::string& board) { return was_absent(job, board); });
 }
 
+/// True if the last run has the rows of the class, so that only its recall has fallen.
+bool is_measured(const std::string& name, const JobRecord& job) {
+  const auto found = std::ranges::find(job.last.classes.recalls, name, &ClassRecall::name);
+  return found != job.last.classes.recalls.end() && found->recall;
+}
+
+std::string remedy_for_missed_fault(const JobRecord& job) {
+  const std::string cause =
+      "Unmarked faults on any board have this effect, because they are learned as normal. So ";
+  return cause +
+         (job.classes.label == kLabelOfPeriods
+              ? "does a period with wrong times, or without an end. Check and mark them "
+                "with `sudo signet-agent label` on the boards, and start the job again."
+              : "do wrong labels. Correct the labels in all logs, and start the job again.");
+}
+
 Words of_withheld(const std::string& run, const Withholding& why, const JobRecord& job,
                   bool boards_have_remedy) {
   constexpr double kUsualDays = 7;
@@ -252,6 +280,9 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobRecor
   for (const LostClass& one : why.lost) {
     if (may_return(one.earlier, job)) continue;
     const std::vector<std::string> boards = unmeasured_boards(one.earlier, job);
+    if (!job.last.normal_class.empty() && is_measured(one.earlier.name, job))
+      return {cause, remedy_for_missed_fault(job) + " To use this model anyway, " + command,
+              accept};
     if (boards.empty() && job.classes.label == kLabelOfPeriods)
       return {cause,
               "A corrected label has this effect. If you have corrected none, check the periods "

@@ -204,7 +204,9 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.worst = status.holdout_worst;
   run.model = status.model;
   run.result_model = result_model(status);
-  run.is_untested = status.quality.is_untested();
+  run.is_of_faults = status.quality.is_of_faults;
+  // In a job for faults, normal samples test the false alarms.
+  run.is_untested = status.quality.is_untested() && !run.is_of_faults;
   run.is_of_network = status.quality.is_of_network;
   run.boards = board_results(agents);
   run.agents = static_cast<std::uint64_t>(

@@ -51,6 +51,7 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
   visit.later("stays_unusual", m.stays_unusual);
   visit.later("loses_to_trivial", m.loses_to_trivial);
   visit.later("balanced_accuracy", m.score.balanced_accuracy);
+  visit.later("alarms", m.alarms);
 }
 
 template <typename Board, typename Visit>
@@ -79,6 +80,7 @@ void each_finished_field(Run& r, Visit&& visit) {
   visit.later("is_useful", r.is_useful);
   visit.later("alike_classes", r.alike_classes);
   visit.later("unmeasured", r.classes.unmeasured);
+  visit.later("normal_class", r.normal_class);
 }
 
 template <typename Name, typename Schedule, typename Visit>

@@ -50,6 +50,15 @@ enum class ModelOutcome {
 };
 inline constexpr std::array kModelOutcomeWords{"", "useful", "not_useful", "loss_has_risen"};
 
+/// What `signet predict` needs for the coordinator's file of a model.
+enum class ModelUse {
+  Direct,
+  NeedsLevels,   ///< those of one machine, from --normal
+  OnlyOnBoards,  ///< it lacks the boards' own scales or layers
+  External,      ///< only the user's program knows its layers
+};
+inline constexpr std::array kModelUseWords{"direct", "needs_levels", "only_on_boards", "external"};
+
 /// State of an agent as seen by the coordinator.
 enum class AgentState {
   Unknown,
@@ -105,6 +114,7 @@ enum class Problem {
   // It is connected, and has missed the last run for this reason:
   NoTrainer,
   UnfitData,
+  OnlyAlarms,  ///< its unanswered alarms leave no normal rows
   ShrunkenLog,
   TooSlow,
   Paused,
@@ -115,21 +125,45 @@ enum class Problem {
   AlikeClasses,
   SlowRows,  ///< the job leaves out many of its rows
   NoNewData,
+  UnansweredAlarms,
   LastingAnomaly,
   SharedKey,
   NoModel,
   NotArrived,  ///< it is connected, and has not answered an offer for long
   Declined,    ///< it has declined several models in a row
   OlderAgent,
-  Inaccurate,  ///< the trivial answer is clearly better than the model in use
+  Inaccurate,     ///< the trivial answer is clearly better than the model in use
+  AlarmsUnknown,  ///< its job has periods, but it sends no AlarmReport
 };
-inline constexpr std::array kProblemWords{
-    "",           "bad_run",       "waits_for_boards", "cannot_save",     "overdue",
-    "failed",     "absent",        "no_trainer",       "unfit_data",      "shrunken_log",
-    "too_slow",   "paused",        "misses_runs",      "not_in_last_run", "not_in_model",
-    "odd_data",   "alike_classes", "slow_rows",        "no_new_data",     "lasting_anomaly",
-    "shared_key", "no_model",      "not_arrived",      "declined",        "older_agent",
-    "inaccurate"};
+inline constexpr std::array kProblemWords{"",
+                                          "bad_run",
+                                          "waits_for_boards",
+                                          "cannot_save",
+                                          "overdue",
+                                          "failed",
+                                          "absent",
+                                          "no_trainer",
+                                          "unfit_data",
+                                          "only_alarms",
+                                          "shrunken_log",
+                                          "too_slow",
+                                          "paused",
+                                          "misses_runs",
+                                          "not_in_last_run",
+                                          "not_in_model",
+                                          "odd_data",
+                                          "alike_classes",
+                                          "slow_rows",
+                                          "no_new_data",
+                                          "unanswered_alarms",
+                                          "lasting_anomaly",
+                                          "shared_key",
+                                          "no_model",
+                                          "not_arrived",
+                                          "declined",
+                                          "older_agent",
+                                          "inaccurate",
+                                          "alarms_unknown"};
 
 using StateWords = std::span<const char* const>;
 inline StateWords words_of(RunStatus /*any*/) {
@@ -137,6 +171,9 @@ inline StateWords words_of(RunStatus /*any*/) {
 }
 inline StateWords words_of(ModelOutcome /*any*/) {
   return kModelOutcomeWords;
+}
+inline StateWords words_of(ModelUse /*any*/) {
+  return kModelUseWords;
 }
 inline StateWords words_of(AgentState /*any*/) {
   return kAgentStateWords;

@@ -165,8 +165,9 @@ void Training::on_report(const RoundReport& report) {
   last_round_ = steady_now();
   closing_ += last_round_ - step_begun_;
   live_sum_ += report.live;
-  parts_.progress.show(last_round_, {report, results_.score(), job_.round.agents,
-                                     parts_.transport.traffic(), has_accuracy(job_.model.loss)});
+  parts_.progress.show(last_round_,
+                       {report, results_.score(), job_.round.agents, parts_.transport.traffic(),
+                        has_accuracy(job_.model.loss), !job_.data.normal_class.empty()});
 }
 
 std::optional<double> Training::closing_seconds() const {

@@ -96,6 +96,7 @@ struct FinishedRun {
   std::uint64_t settings = 0;                ///< a digest of the job's [data]
   bool is_useful = true;           ///< it has a model that is offered unless it is withheld
   std::string alike_classes = {};  ///< see alike_classes()
+  std::string normal_class = {};   ///< "" unless the job is one for faults
 
   bool operator==(const FinishedRun&) const = default;
 };
@@ -190,6 +191,10 @@ class Deployments {
   /// See BoardWait::usual_samples. None if the last good run had other `settings`.
   std::map<std::string, std::uint64_t> usual_samples(const std::string& job,
                                                      std::uint64_t settings) const;
+  /// True if the board's log only looks shrunken with these `samples`, because the board has
+  /// reported that it leaves out the other rows for its alarms.
+  bool has_left_out_the_rest(const std::string& job, const std::string& board,
+                             std::uint64_t samples) const;
   /// Null until a run of the job has finished.
   const JobRecord* job(const std::string& name) const;
 

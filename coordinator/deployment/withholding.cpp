@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "coordinator/deployment/task_label.hpp"
 #include "core/base/check.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
@@ -25,6 +26,8 @@ bool has_same_label(const JobRecord& job) {
 std::vector<LostClass> lost_in_last_run(const JobRecord& job) {
   if (!has_same_label(job)) return {};
   std::vector<LostClass> lost = lost_classes(job.classes.recalls, job.last.classes.recalls);
+  if (lost.empty() && job.classes.label == kLabelOfPeriods && !job.last.normal_class.empty())
+    lost = lost_faults(job.classes.recalls, job.last.classes.recalls, job.last.normal_class);
   for (LostClass& one : lost)
     if (const auto boards = unmeasured_boards(one.earlier, job); !boards.empty())
       one.how = "was not measured, because " + names_text(boards, kBoardsNamed) +

@@ -96,6 +96,9 @@ Json model_json(const ModelAnswer& model, const ListedRuns& listed) {
           {"live_error", to_json_value(model.live_error)},
           {"live_trivial_error", to_json_value(model.live_trivial_error)},
           {"live_forecasts", model.live_forecasts},
+          {"alarms", to_json_value(model.alarms)},
+          {"alarms_unknown", model.alarms_unknown},
+          {"is_of_faults", model.is_of_faults},
           {"problems", names_of(problems_of(model))}};
 }
 

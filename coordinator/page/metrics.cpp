@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -195,6 +196,42 @@ void write_fleet(MetricsWriter& out, const PageSnapshot& snapshot) {
                [](const M& m) { return m.live_trivial_error; });
 }
 
+template <typename Number>
+void write_class_alarms(MetricsWriter& out, const PageSnapshot& snapshot, std::string_view name,
+                        std::string_view help, Number&& number) {
+  out.begin(name, "gauge", help);
+  for (const BoardModelsAnswer& board : snapshot.models)
+    for (const ModelAnswer& model : board.models) {
+      if (!model.alarms) continue;
+      std::set<std::string_view> written;  // Long names are cut, and a series must be unique.
+      for (const ClassAlarms& one : model.alarms->classes)
+        if (written.insert(one.name).second)
+          out.value(number(one),
+                    {{"board", board.name}, {"training", model.job}, {"class", one.name}});
+    }
+}
+
+void write_alarms(MetricsWriter& out, const PageSnapshot& snapshot) {
+  constexpr double kDayS = 86400;
+  using M = ModelAnswer;
+  write_models(
+      out, snapshot, "board_reports_alarms",
+      "In a job with periods, 1 if the board reports its alarms, otherwise 0.", [](const M& m) {
+        return m.alarms || m.alarms_unknown ? std::optional(m.alarms ? 1 : 0) : std::nullopt;
+      });
+  write_models(out, snapshot, "board_left_out_ratio",
+               "Share of the board's rows that are not trained because of alarms.", [](const M& m) {
+                 return m.alarms ? std::optional(m.alarms->left_out_percent / 100.0) : std::nullopt;
+               });
+  write_class_alarms(out, snapshot, "board_unanswered_alarms",
+                     "Number of the last seven days of the board's log that have an unanswered "
+                     "alarm of the class.",
+                     [](const ClassAlarms& one) { return static_cast<double>(one.days); });
+  write_class_alarms(out, snapshot, "board_unanswered_alarm_age_seconds",
+                     "Time from the newest such alarm to the end of the log, in whole days.",
+                     [](const ClassAlarms& one) { return kDayS * one.newest_age_days; });
+}
+
 /// Stopped and interrupted runs do not count, because they can continue.
 void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
   if (snapshot.runs == nullptr) return;
@@ -240,6 +277,7 @@ std::string metrics_text(const PageSnapshot& snapshot) {
   write_run(out, snapshot);
   write_boards(out, snapshot);
   write_fleet(out, snapshot);
+  write_alarms(out, snapshot);
   write_jobs(out, snapshot);
   return out.take();
 }

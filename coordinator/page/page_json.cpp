@@ -123,6 +123,7 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
       {{"status", std::move(status)},
        {"good", is_good_run(s.status)},
        {"download", download ? download->path : std::string()},
+       {"model_use", to_string(s.status.model_use)},
        {"earlier", context.earlier},
        {"users", context.users},
        {"as_service", context.as_service},

@@ -71,6 +71,13 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
     quality.trivial.accuracy =
         std::ranges::max(result.classes, {}, &HoldoutResult::Class::samples).samples /
         result.weight;
+  // Agents of 0.9 hold out marked rows. These may be the healthy ends of a generous period, so they
+  // must not decide the verdict.
+  if (takes_labels_from_periods(job.data) && quality.classes > 1) {
+    quality.trivial = {};
+    quality.trivial_answer.clear();
+    quality.by_board = {};
+  }
   return quality;
 }
 
@@ -85,6 +92,7 @@ QualityWatch::QualityWatch(const Job& job, bool continues)
     : classifies_(has_accuracy(job.model.loss)),
       balanced_(job.training.balance_classes),
       is_of_network_(job.data.series.derive == Derive::Changes),
+      is_of_faults_(!job.data.normal_class.empty()),
       blends_(is_of_network_ && job.data.series.drifts),
       continues_(continues),
       targets_(error_units(job.model, job.data)) {}
@@ -125,6 +133,7 @@ bool QualityWatch::has_learned() const {
 Quality QualityWatch::with_warnings(Quality quality) const {
   quality.targets = targets_;
   quality.is_of_network = is_of_network_;
+  quality.is_of_faults = is_of_faults_;
   // Without new rounds, the saved warnings still hold.
   if (losses_.empty() && !quality.warnings.empty()) return quality;
   quality.warnings.clear();

@@ -51,7 +51,7 @@ class QualityWatch {
   Quality with_start(Quality quality) const;
   Quality with_warnings(Quality quality) const;
 
-  bool classifies_, balanced_, is_of_network_, blends_, continues_;
+  bool classifies_, balanced_, is_of_network_, is_of_faults_, blends_, continues_;
   std::vector<std::string> targets_;
   Quality last_;
   LossCurve curve_;

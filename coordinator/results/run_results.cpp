@@ -12,6 +12,7 @@
 #include "core/base/margins.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/job/result_stops.hpp"
 
 namespace signet {
 namespace run_results_detail {
@@ -354,7 +355,13 @@ std::vector<std::string> RunResults::data_warnings() const {
   if (!fewer.empty())
     texts.push_back("There are far fewer samples than in the last good run on " +
                     list_text(fewer, 5) +
-                    ". Check the data files there with `signet-agent doctor`.");
+                    (takes_labels_from_periods(machine_.job().data)
+                         ? ". Rows near alarms are left out, so answer those with `signet-agent "
+                           "label`. If there are none, check"
+                         : ". Check") +
+                    " the data files there with `signet-agent doctor`.");
+  if (std::string ignored = ignored_stops_warning(machine_.job()); !ignored.empty())
+    texts.push_back(std::move(ignored));
   if (const std::string alike = alike_classes(machine_.normalisation().classes); !alike.empty())
     texts.push_back("The " + alike + ". " +
                     remedy_for_alike_classes(task_label(machine_.job().data)));

@@ -101,10 +101,12 @@ Attendance attendance_of(const RoundMachine& machine, const std::string& board) 
   return voter.absence == Absence::Off ? attendance_of(awaited, board) : voter;
 }
 
+bool is_shrunken(std::uint64_t samples, std::uint64_t usual) {
+  return samples > 0 && samples * attendance_detail::kShrunkenOneIn < usual;
+}
+
 bool has_shrunken_log(const Member& member, const AwaitedBoards& awaited) {
-  const std::uint64_t samples = member.data.samples;
-  return samples > 0 &&
-         samples * attendance_detail::kShrunkenOneIn < awaited.usual_samples(member.name);
+  return is_shrunken(member.data.samples, awaited.usual_samples(member.name));
 }
 
 const char* absence_text(Absence absence) {

@@ -27,6 +27,10 @@ inline bool is_about_missing_file(std::string_view reason) {
   return reason.find(kMissingFile) != std::string_view::npos;
 }
 
+inline bool is_about_alarms(std::string_view reason) {
+  return reason.find("alarms are unanswered") != std::string_view::npos;
+}
+
 inline bool is_about_trainer(std::string_view reason) {
   return reason.find("trainer") != std::string_view::npos;
 }

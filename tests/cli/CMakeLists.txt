@@ -1,5 +1,5 @@
 signet_add_tests(cli
-  SOURCES fleet_options_test.cpp help_examples_test.cpp init_backbone_test.cpp model_options_test.cpp run_options_test.cpp simulate_options_test.cpp watch_options_test.cpp
+  SOURCES fault_screens_test.cpp fleet_options_test.cpp help_examples_test.cpp init_backbone_test.cpp model_options_test.cpp run_options_test.cpp simulate_options_test.cpp watch_options_test.cpp
           text_table_test.cpp watch_tables_test.cpp
   LINK signet::agent_config signet::commands signet_made_networks)
 

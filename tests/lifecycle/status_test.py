@@ -4,6 +4,7 @@
     tests/lifecycle/status_test.py build/dev"""
 
 import contextlib
+import datetime
 import os
 import random
 import re
@@ -157,6 +158,42 @@ class Terminal(FleetCase):
             self.assertRegex(words, r"'l..k': recall 100.0 %, measured on 1 board|'ok': recall 9.\.. %, measured on 2")
             self.assertIn("'laek', which the last good run lacked", words)
         self.assertNotIn("new class", self.train({"round.agents": "2"}))
+
+    def test_a_marked_fault_is_reported_as_learned_until_it_is_not(self):
+        def at(minute):
+            return datetime.datetime(2026, 3, 1) + datetime.timedelta(minutes=minute)
+
+        def log(board, level, clogged=()):
+            dice = random.Random(board)
+            return "time,flow\n" + "".join(f"{at(row)},{dice.gauss(level + 12 * (row in clogged), 1):.2f}\n"
+                                           for row in range(4 * 1440))
+
+        def mark(first, end):
+            write(os.path.splitext(self.fleet.log("a"))[0] + ".labels", f"from,to,label\n{at(first)},{at(end)},clog\n")
+
+        job = {"data.label": "", "data.normal_class": '"normal"', "data.classes": '"gather"',
+               "data.features": '["flow"]', "data.normalise": '"level"', "round.agents": "2", "evaluate.every": "10",
+               "stop.target_accuracy": "0.9"}
+        self.open()
+        self.add("a", text=log("a", 20, range(1000, 1080)))
+        self.add("b", text=log("b", 30))
+        mark(800, 1300)  # generously
+        said = self.train(job)
+        self.assertRegex(said, r"(?s)^run 1 is done: false alarms in \d of 2,\d{3} held-out samples of 'normal'.*"
+                               r"weakest class is 'clog'.*The model finds [12]?\d % .*generous ends.*unmarked faults")
+        self.assertIn("The run ignores stop.target_accuracy", said)
+        self.assertEqual(self.fleet.ask("status")["round"], 200)
+        self.fleet.coordinator.stop()
+        self.fleet.serve()
+        for command in ["status"], ["runs"], ["runs", "1"], ["models"], ["agents"]:
+            text = self.screen(120, *command)
+            self.assertRegex(text, "in 1,000" if command == ["models"] else "false alarms")
+            self.assertNotRegex(text, r"(?i)untested|trivial|100\.0+ %")
+        self.assertIn("TRIVIAL", self.fleet.signet("runs").stdout)
+
+        mark(300, 380)  # a wrong time
+        said = self.train(job, code=USELESS)
+        self.assertRegex(said, r"(?s)has not learned 'clog'.*fell from a recall of \d+ % to 0 %.*Unmarked faults")
 
 
 if __name__ == "__main__":

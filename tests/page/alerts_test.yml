@@ -146,6 +146,20 @@ tests:
               summary: "The last run of room has failed, or its model is useless or withheld"
               description: "signet status shows why, and whether to act. The boards keep their models."
       - { eval_time: 16m, alertname: SignetRunNotGood }
+  - name: an alarm, until the report of a later run lacks it
+    interval: 1m
+    input_series:
+      - { series: 'signet_board_unanswered_alarms{board="west",training="pumps",class="clog"}', values: "_x4 2x5 stale" }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: SignetUnansweredAlarm }
+      - eval_time: 6m
+        alertname: SignetUnansweredAlarm
+        exp_alerts:
+          - exp_labels: { severity: warning, board: west, training: pumps, class: clog }
+            exp_annotations:
+              summary: "Board west has an unanswered alarm of clog in the job pumps"
+              description: "On that board, sudo signet-agent label lists the alarms. Confirm or dismiss them before the next run."
+      - { eval_time: 16m, alertname: SignetUnansweredAlarm }
   - name: a job lacks a board for good (room), or only during a reboot (sounds)
     interval: 1m
     input_series:

@@ -70,6 +70,12 @@ groups:
         annotations:
           summary: "Board {{ $labels.board }} has declined the new models of {{ $labels.training }} for two weeks"
           description: "signet models shows why. Check its data, or use signet deploy RUN {{ $labels.board }} --force."
+      - alert: SignetUnansweredAlarm
+        expr: signet_board_unanswered_alarms > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Board {{ $labels.board }} has an unanswered alarm of {{ $labels.class }} in the job {{ $labels.training }}"
+          description: "On that board, sudo signet-agent label lists the alarms. Confirm or dismiss them before the next run."
       - alert: SignetJobNeedsAttention
         expr: signet_job_healthy == 0
         for: 1h

@@ -78,4 +78,20 @@ std::vector<LostClass> lost_classes(std::span<const ClassRecall> earlier,
   return lost;
 }
 
+std::vector<LostClass> lost_faults(std::span<const ClassRecall> earlier,
+                                   std::span<const ClassRecall> now,
+                                   const std::string& normal_class) {
+  const auto is_found_fault = [&normal_class](const ClassRecall& one) {
+    return one.name != normal_class && one.recall.value_or(0) > 0;
+  };
+  std::vector<LostClass> lost;
+  if (std::ranges::any_of(now, is_found_fault)) return lost;
+  for (const ClassRecall& one : earlier) {
+    if (!is_found_fault(one)) continue;
+    const auto same = std::ranges::find(now, one.name, &ClassRecall::name);
+    lost.push_back({one, loss_of(one, same == now.end() ? nullptr : &*same)});
+  }
+  return lost;
+}
+
 }  // namespace signet

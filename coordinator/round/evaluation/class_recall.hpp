@@ -44,4 +44,10 @@ struct LostClass {
 std::vector<LostClass> lost_classes(std::span<const ClassRecall> earlier,
                                     std::span<const ClassRecall> now);
 
+/// If `now` finds no fault at all, all that `earlier` found; otherwise none. A generous period
+/// gives a good model too low a recall for lost_classes().
+std::vector<LostClass> lost_faults(std::span<const ClassRecall> earlier,
+                                   std::span<const ClassRecall> now,
+                                   const std::string& normal_class);
+
 }  // namespace signet

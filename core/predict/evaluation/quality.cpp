@@ -1,6 +1,7 @@
 #include "core/predict/evaluation/quality.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "core/base/margins.hpp"
 #include "core/base/text.hpp"
@@ -31,6 +32,14 @@ std::string words_for(const TrivialRule& rule, const Dataset& data) {
 
 }  // namespace quality_detail
 
+std::uint64_t FalseAlarms::count() const {
+  const double exact = in_1000.value_or(0) * static_cast<double>(samples) / 1000;
+  // Sums with weights differ by rounding errors even without a mistake.
+  constexpr double kRoundingError = 1e-6;
+  return exact < kRoundingError ? 0
+                                : static_cast<std::uint64_t>(std::max(1LL, std::llround(exact)));
+}
+
 void add_warning_once(std::string text, Quality& quality) {
   if (std::ranges::count(quality.warnings, text) == 0) quality.warnings.push_back(std::move(text));
 }
@@ -47,6 +56,7 @@ Quality earlier_quality(const Quality& last, std::uint64_t round, const ModelSco
   quality.classes = last.classes;
   quality.untested_classes = last.untested_classes;
   quality.is_of_network = last.is_of_network;
+  quality.is_of_faults = last.is_of_faults;
   quality.is_earlier = true;
   return quality;
 }

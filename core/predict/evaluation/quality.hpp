@@ -63,6 +63,9 @@ struct FalseAlarms {
   std::string normal_class = {};
   std::optional<double> in_1000 = {};  ///< none: no class is the normal one, or it was not measured
   std::uint64_t samples = 0;           ///< of that class, which the model has not trained on
+
+  /// Their number among the samples. It is rounded if boards have weights, but never to 0.
+  std::uint64_t count() const;
 };
 
 /// The verdicts of the boards, each against its own trivial answer.
@@ -104,6 +107,7 @@ struct Quality {
   WeakestClass weakest;
   FalseAlarms false_alarms;
   std::vector<std::string> new_classes;  ///< the first ten that the job's last good run lacked
+  bool is_of_faults = false;  ///< its job has data.normal_class, so an accuracy says little
 
   /// True if a model that always gives the same answer would be perfect on the held-out samples.
   bool is_untested() const { return boards > 0 && classes == 1; }

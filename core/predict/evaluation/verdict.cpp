@@ -64,7 +64,7 @@ std::string against_trivial(const Quality& q, const LossCurve& curve) {
   const std::string trivial = "the trivial answer (" + q.trivial_answer + ")";
   switch (verdict_of(q)) {
     case Verdict::FindsRareClasses:
-      if (q.score.balanced_accuracy) break;  // The job has asked for that.
+      if (q.score.balanced_accuracy || q.is_of_faults) break;  // The job has asked for that.
       return "The model is no more accurate than " + trivial +
              ", but it finds rare classes. Judge it by its recall and precision on those classes.";
     case Verdict::HardlyBetter:
@@ -158,10 +158,12 @@ std::uint64_t LossCurve::lowest_round() const {
 void add_warnings(Quality& quality, const LossCurve& curve) {
   if (std::string text = verdict_detail::against_trivial(quality, curve); !text.empty())
     quality.warnings.push_back(std::move(text));
+  // A fault lies in few stretches of time, or in none that is held out. Its recall is then measured
+  // on trained rows.
   if (std::string text = verdict_detail::doubt_of_boards(quality);
-      !text.empty() && is_useful(quality))
+      !text.empty() && is_useful(quality) && !quality.is_of_faults)
     quality.warnings.push_back(std::move(text));
-  if (!quality.untested_classes.empty())
+  if (!quality.untested_classes.empty() && !quality.is_of_faults)
     quality.warnings.push_back("The result does not test " + names_text(quality.untested_classes) +
                                ", of which no sample was held out. Check the model on other rows "
                                "with `signet evaluate`, or record each class on more occasions.");

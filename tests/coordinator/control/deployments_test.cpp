@@ -1,11 +1,14 @@
 #include "coordinator/deployment/deployments.hpp"
 
+#include "agent/session/disclosure.hpp"
 #include "coordinator/control/job_health.hpp"
 #include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/rollback.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/control/saved_deployments.hpp"
+#include "coordinator/deployment/task_label.hpp"
 #include "coordinator/deployment/withholding.hpp"
+#include "core/base/cause.hpp"
 #include "core/base/text.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 #include "tests/support/catch.hpp"
@@ -698,6 +701,117 @@ TEST_CASE("a model is useful if it is clearly better than the trivial answer", "
   CHECK_FALSE(is_useful(quality));
   CHECK_FALSE(is_useful(earlier_quality(quality, 1, {0.57})));
   CHECK(is_useful(earlier_quality(quality, 1, {0.6})));
+}
+
+/// The job has periods, and its model finds this share of the rows that 'c' has marked.
+struct MarkedFleet : GoodFleet {
+  explicit MarkedFleet(double recall = 0.9) {
+    night(marked_run({{"clog", recall, {"c"}}}));
+    for (const char* board : {"a", "b", "c"}) tell(board, AlarmReport());
+  }
+  static RunAttendance marked_run(std::vector<ClassRecall> faults,
+                                  const Names& boards = {"a", "b", "c"}) {
+    RunAttendance run = run_of(boards);
+    faults.push_back({"ok", 1.0, boards});
+    run.run.classes = {kLabelOfPeriods, std::move(faults)};
+    run.run.normal_class = "ok";
+    return run;
+  }
+  void tell(const std::string& board, std::optional<AlarmReport> alarms) {
+    std::vector<BoardModel> models = record().boards.at(board).models;
+    models.at(0).alarms = std::move(alarms);
+    report(board, std::move(models));
+  }
+};
+
+TEST_CASE("an unanswered alarm needs attention until a later report lacks it", "[deployments]") {
+  MarkedFleet fleet;
+  CHECK(fleet.problems().empty());
+  fleet.tell("a", AlarmReport{12, {{"clog", 3, 0}, {"`leak`", 1, 2}}});
+  const std::string alarms =
+      "unanswered alarms: 'clog' on 'a' (3 of the last 7 days, the newest under a day old), "
+      "'`leak`' on 'a' (1 of the last 7 days, the newest 2 days old)";
+  CHECK(fleet.problems() == alarms);
+  CHECK(fleet.remedies() == Names{"sudo signet-agent label"});
+  CHECK(fleet.health().problems.at(0).boards == Names{"a"});
+  CHECK(fleet.night(MarkedFleet::marked_run({{"clog", 0.9, {"c"}}})).empty());
+  CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
+  const BoardModelsAnswer board = answer_models(fleet, "a");
+  CHECK((read_models(models_answer({{board}}))->boards.at(0) == board));
+
+  fleet.connections.close("a");
+  CHECK(fleet.problems() == "missing: 'a'; " + alarms);
+  SECTION("it is answered") {
+    fleet.greet("a", "a");
+    fleet.tell("a", AlarmReport{12});
+  }
+  SECTION("its board is given up") {
+    fleet.forget("a", "");
+  }
+  CHECK(fleet.health().healthy);
+}
+
+TEST_CASE("a board that does not report its alarms is named, but needs no attention",
+          "[deployments]") {
+  CHECK(GoodFleet().health().problems.empty());
+  MarkedFleet fleet;
+  CHECK(fleet.health().problems.empty());
+  fleet.tell("a", std::nullopt);
+  fleet.report("b", {{"room", fleet.offers_for("b").back().id, OfferOutcome::Private}});
+  CHECK(fleet.health().healthy);
+  CHECK(fleet.health().text.ends_with("; alarms are not reported by 'a', 'b'; 3 boards connected"));
+  CHECK(fleet.model_of("a").alarms_unknown);
+  CHECK_FALSE(fleet.model_of("c").alarms_unknown);
+}
+
+TEST_CASE("a board whose alarms leave no normal rows gets the remedy to answer them",
+          "[deployments]") {
+  MarkedFleet fleet;
+  RunAttendance run = MarkedFleet::marked_run({{"clog", 0.9, {"c"}}}, {"b", "c"});
+  run.boards["a"] = {
+      {Absence::UnfitData, public_data_error({ErrorKind::Mismatch, "", Cause::UnansweredAlarms})}};
+  fleet.night(run);
+  CHECK(fleet.problems().ends_with("; unanswered alarms leave no normal rows: 'a'"));
+  CHECK(fleet.remedies() == Names{"sudo signet-agent label"});
+}
+
+TEST_CASE("rows that are left out for alarms do not count as lost from the log", "[deployments]") {
+  MarkedFleet fleet;  // with 1,000 samples on each board
+  CHECK_FALSE(fleet.has_left_out_the_rest("room", "a", 50));
+  fleet.tell("a", AlarmReport{95});
+  CHECK(fleet.has_left_out_the_rest("room", "a", 50));
+  CHECK_FALSE(fleet.has_left_out_the_rest("room", "a", 4));
+  fleet.tell("a", AlarmReport{100});
+  CHECK(fleet.has_left_out_the_rest("room", "a", 4));
+  fleet.tell("a", std::nullopt);
+  CHECK_FALSE(fleet.has_left_out_the_rest("room", "a", 50));
+}
+
+TEST_CASE("a run that finds no fault any more is withheld, however generous the period",
+          "[deployments]") {
+  const auto why = [](double before, std::vector<ClassRecall> now) {
+    return MarkedFleet(before).night(MarkedFleet::marked_run(std::move(now)));
+  };
+  CHECK(why(0.1, {{"clog", 0.0, {"c"}}}) ==
+        "the class 'clog' of 'c' fell from a recall of 10 % to 0 %");
+  CHECK(why(0.1, {{"blockage", 0.0, {"c"}}}) == "the class 'clog' of 'c' is absent");
+  CHECK(why(0.1, {{"clog", 0.02, {"c"}}}).empty());
+  CHECK(why(0.1, {{"blockage", 0.1, {"c"}}}).empty());
+  CHECK(why(0.0, {{"clog", 0.0, {"c"}}}).empty());
+}
+
+TEST_CASE("the remedy of a fault whose recall has fallen names unmarked faults", "[deployments]") {
+  MarkedFleet marked;
+  marked.night(MarkedFleet::marked_run({{"clog", 0.04, {"c"}}}));
+  GoodFleet labelled;
+  RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
+  run.run.classes.recalls[1].recall = 0.04;
+  run.run.normal_class = "ok";
+  labelled.night(run);
+  for (const JobHealth& health : {marked.health(), labelled.health()})
+    CHECK(health.problems.at(0).remedy.starts_with("Unmarked faults on any board"));
+  CHECK(marked.remedies() == Names{"signet deploy 3"});
+  CHECK((*read_deployments(deployments_text(marked.record())) == marked.record()));
 }
 
 }  // namespace signet::deployments_test

@@ -84,7 +84,11 @@ TEST_CASE("each job has a problem sensor until it is retired", "[coordinator][mq
   CHECK(json::parse(config->payload).at("device_class") == "problem");
   CHECK(payload_of(first, state).at("problem") == "OFF");
   job.healthy = false;
-  CHECK(payload_of(after(20), state).at("problem") == "ON");
+  job.problems = {{Problem::UnansweredAlarms, "unanswered alarms: '\"clog' on 'ada'", {"ada"}},
+                  {Problem::AlarmsUnknown, "alarms are not reported by 'bob'", {"bob"}, false}};
+  const auto alarmed = payload_of(after(20), state);
+  CHECK(alarmed.at("problem") == "ON");
+  CHECK(alarmed.at("causes") == json::array({job.problems[0].text}));
 
   snapshot.status.jobs.clear();
   snapshot.status.retired_jobs = {"room"};

@@ -110,5 +110,27 @@ TEST_CASE("a job's last run is the one that was done or failed last", "[coordina
   CHECK(text.find("first") == std::string::npos);
 }
 
+TEST_CASE("metrics name the board and class of an alarm, and the boards that send no report",
+          "[coordinator][page]") {
+  PageSnapshot snapshot;
+  snapshot.models = {test::board_with_model("ada"), test::board_with_model("bob"),
+                     test::board_with_model("cid")};
+  snapshot.models[0].models[0].alarms = {25, {{"a\"b", 3, 2}, {"a\"b", 1, 0}}};
+  snapshot.models[1].models[0].alarms_unknown = true;
+  const std::string text = metrics_text(snapshot);
+  INFO(text);
+  for (
+      const char* line :
+      {R"(signet_board_unanswered_alarms{board="ada",training="room",class="a\"b"} 3)",
+       R"(signet_board_unanswered_alarm_age_seconds{board="ada",training="room",class="a\"b"} 172800)",
+       R"(signet_board_left_out_ratio{board="ada",training="room"} 0.25)",
+       R"(signet_board_reports_alarms{board="ada",training="room"} 1)",
+       R"(signet_board_reports_alarms{board="bob",training="room"} 0)"})
+    CHECK(has_line(text, line));
+  CHECK(text.find("signet_board_unanswered_alarms{") ==
+        text.rfind("signet_board_unanswered_alarms{"));
+  CHECK(text.find(R"(alarms{board="cid")") == std::string::npos);
+}
+
 }  // namespace page_metrics_test
 }  // namespace signet

@@ -121,4 +121,62 @@ TEST_CASE("balanced classes are only advised where they help", "[coordinator][re
   CHECK_FALSE(advises(findings(of_both, {500, 300}, balanced)));
 }
 
+Job fault_job(const std::string& label_column = "") {
+  Job job;
+  job.data.normal_class = "normal";
+  job.data.label_column = label_column;
+  return job;
+}
+
+std::string only_warning(const Quality& quality) {
+  REQUIRE(quality.warnings.size() == 1);
+  return quality.warnings[0];
+}
+
+TEST_CASE("the normal class of a job for faults is never its weakest", "[coordinator][results]") {
+  const Job job = fault_job(GENERATE("", "state"));
+  const Coverage model{
+      .boards = 2, .classes = {{"normal", 0.9}, {"clog", 1.0}}, .mistakes = {{3240, 324}, {}}};
+  Quality quality;
+  add_class_findings(job, model, quality);
+  CHECK(quality.weakest.name == "clog");
+  CHECK(quality.false_alarms.count() == 324);
+  CHECK(quality.warnings.empty());
+
+  const Quality unmeasured = findings({"clog"}, {}, job);
+  CHECK_FALSE(unmeasured.weakest.recall);
+  CHECK(only_warning(unmeasured)
+            .starts_with("The result does not say whether the model finds 'clog', because a recall "
+                         "needs ten"));
+}
+
+TEST_CASE("a low recall of a fault names the harmless causes, and then unmarked faults",
+          "[coordinator][results]") {
+  const Job job = fault_job(GENERATE("", "state"));
+  const double recall = GENERATE(0.0, 0.1, 0.4);
+  const std::string text = only_warning(findings({"clog", recall}, {}, job));
+  CAPTURE(text);
+  CHECK(text.starts_with(recall == 0 ? "The model has not learned 'clog'" : "The model finds "));
+  const std::size_t unmarked = text.find("unmarked faults");
+  REQUIRE(unmarked != std::string::npos);
+  CHECK(text.find("ests ") < unmarked);
+  CHECK(text.find("generous ends") < unmarked);
+  CHECK((text.find("signet-agent label") != std::string::npos) == job.data.label_column.empty());
+}
+
+TEST_CASE("a stretch of a period that an older agent holds out gives no recall",
+          "[coordinator][results]") {
+  CHECK(findings({"clog", 0.8}, {360, 360}, fault_job()).weakest.recall == 0.8);
+  CHECK(findings({"clog", 0.8}, {360, 360}, fault_job("state")).weakest.recall == 0.0);
+}
+
+TEST_CASE("a model that calls most normal samples a fault gets a warning",
+          "[coordinator][results]") {
+  const Coverage model{
+      .boards = 2, .classes = {{"normal", 0.2}, {"clog", 1.0}}, .mistakes = {{1000, 800}, {}}};
+  Quality quality;
+  add_class_findings(fault_job(), model, quality);
+  CHECK(only_warning(quality).starts_with("The model calls 80 % of the normal samples a fault."));
+}
+
 }  // namespace signet::class_findings_test

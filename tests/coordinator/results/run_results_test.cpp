@@ -403,5 +403,40 @@ TEST_CASE("only a blended forecast is useful although the trivial answer beats i
         job.data.series.drifts);
 }
 
+TEST_CASE("marked rows that older agents hold out decide nothing, but labelled ones do",
+          "[coordinator][results]") {
+  const bool has_periods = GENERATE(false, true);
+  Job job = held_out_job(2);
+  job.data.normal_class = "0";
+  job.data.label_column = has_periods ? "" : "state";
+  HeldOutRun run(job);
+  run.round(classified(90, 0, 10));
+  run.round(classified(85, 0, 10));
+  CHECK(run.finish() == (has_periods ? "last" : "best"));
+  CHECK(run.results->outcome() == (has_periods ? ModelOutcome::Useful : ModelOutcome::NotUseful));
+  CHECK(run.results->quality().false_alarms.count() == (has_periods ? 15 : 0));
+}
+
+TEST_CASE("a job with periods says which stop conditions it ignores", "[coordinator][results]") {
+  Job job = held_out_job(2);
+  job.data.normal_class = "0";
+  job.data.label_column = "";
+  job.stop.patience = 5;
+  std::string expected = "The run ignores stop.patience, because";
+  SECTION("one") {}
+  SECTION("both") {
+    job.stop.target_accuracy = 0.9;
+    expected = "The run ignores stop.target_accuracy and stop.patience, because";
+  }
+  HeldOutRun run(job);
+  run.round(classified(50, 50));
+  run.round(classified(50, 50));
+  run.finish();
+  const Words warnings = run.results->quality().warnings;
+  REQUIRE(warnings.size() == 1);
+  CHECK(warnings[0].starts_with(expected));
+  CHECK(check_test_data(job, false));
+}
+
 }  // namespace run_results_test
 }  // namespace signet
