@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { Fleet, loadLog, roomJob, roomLog, soon } from "./fleet.mjs";
+import { Fleet, loadLog, pumpLog, roomJob, roomLog, soon } from "./fleet.mjs";
 
 // From the folder that NODE_PATH names.
 const { chromium } = createRequire(import.meta.url)("playwright-core");
@@ -269,7 +269,7 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await go({ page }, "Fleet");
     await services[2].stop();
     await train("heat", "temperature");
-    await shows(pages, "two-jobs", card("heat"), /✓ healthy[^]*\(run 3\); 2 boards connected[^]*attic\s+run 3/);
+    await shows(pages, "two-jobs", card("heat"), /✓ training is healthy[^]*\(run 3\); 2 boards connected[^]*attic\s+run 3/);
     await shows(pages, "health", ".job:first-child", /^room\s+! needs attention\s+Last good run .* ago \(run 1\); run 2 gave no useful model; missing: 'kitchen'[^]*signet forget kitchen/);
     assert.equal(await text(page, "#state"), "1 of 2 jobs needs attention");
     assert.match(await text(page, `${card("room")} tbody tr:first-child`), /^kitchen[^]*not connected$/);
@@ -336,7 +336,7 @@ test("healthy pumps get no warning on the page, night after night", async () => 
       }
       assert.match(await fleet.signet("start", "job.toml", "--wait"), /^pumps: last good run/m);
     }
-    await shows({ laptop: page }, "healthy", card("pumps"), /✓ healthy[^]*\(run 5\); 3 boards connected[^]*Run 5 is better than the trivial answer/);
+    await shows({ laptop: page }, "healthy", card("pumps"), /✓ training is healthy[^]*\(run 5\); 3 boards connected[^]*Run 5 is better than the trivial answer/);
     await shows({ laptop: page }, "healthy", "#state.good", /No problems/);
     assert.deepEqual(await page.locator(".bad:visible").allInnerTexts(), []);
     assert.deepEqual(page.errors, []);
@@ -463,6 +463,57 @@ test("a forecast and a classifier each have their own nights, boards and verdict
   }
 });
 
+test("a job for faults has its false alarms and its boards' alarms, and no accuracy", async () => {
+  const fleet = new Fleet();
+  try {
+    await fleet.startCoordinator(["serve"]);
+    fleet.write("east.csv", pumpLog({ seed: 1, level: 20, isClogged: true }));
+    fleet.write("east.labels", "from,to,label\n2026-03-01 14:00,2026-03-01 14:40,clog\n");
+    fleet.write("west.csv", pumpLog({ seed: 2, level: 30 }));
+    fleet.write("pumps.toml", await fleet.signet("init", "east.csv", "--faults", "--agents", "2", "--name", "pumps"));
+    for (const name of ["east", "west"]) fleet.serveAgent(name);
+    for (let night = 0; night < 2; night++) await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
+    const { normal_samples: samples, false_alarms_in_1000: rate } = (await fleet.run()).status.quality;
+    const counted = `${Math.round((rate * samples) / 1000)} of ${samples.toLocaleString("en")}`;
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    const page = pages.laptop;
+    const hasNoAccuracy = async () => assert.doesNotMatch(await text(page, "main:not([hidden])"), /untested|trivial|accuracy|(?<!recall )100\.0/i);
+    await shows(pages, "faults", card("pumps"), new RegExp(`✓ training is healthy[^]*prediction service[^]*Run 2 has false alarms in ${counted} normal samples[^]*Weakest class\\s+'clog'[^]*False alarms in 1,000`));
+    await shows(pages, "faults", "#state.good", /^No problems with the training$/);
+    await hasNoAccuracy();
+    await go(pages, "Last run");
+    await shows(pages, "faults-run", "#quality .word", new RegExp(`^False alarms: ${counted} normal samples$`));
+    await hasNoAccuracy();
+    assert.match(await text(page, "#differences"), /subtracts its own level/);
+    assert.doesNotMatch(await text(page, "#run-view"), /its unit|is around/);
+    const words = (await text(page, "#model-hint code")).replace("MODEL", await text(page, "#model-file")).replace(/DATA|LOG/g, "west.csv");
+    assert.match(await fleet.signet(...words.split(" ").slice(1)), /^normal,/m);
+    await go(pages, "All runs");
+    for (const one of Object.values(pages)) await one.locator("#run-list input").first().check();
+    await shows(pages, "faults-runs", "#comparison", new RegExp(`Result\\s+false alarms ${counted}`));
+    await hasNoAccuracy();
+
+    // The name of a class is its owner's text.
+    const alarms = { left_out_percent: 12, classes: [{ name: "<b>clog</b>", days: 3, newest_age_days: 1 }] };
+    await rewrite(page, "fleet?*", ({ boards }) => {
+      for (const board of boards) Object.assign(board.models[0], board.name === "west" ? { alarms, alarms_unknown: false } : { alarms: null, alarms_unknown: true });
+    });
+    await go({ page }, "Fleet");
+    await page.locator(`${card("pumps")} summary`).click();
+    await shows({ laptop: page }, "alarms", `${card("pumps")} details`, /east: It does not report its alarms[^]*west: Unanswered alarms of '<b>clog<\/b>' on 3 of the last 7 days, the newest 1 day old\. It leaves out 12 %/);
+    await page.locator(`${row("pumps", "west")} a.name`).click();
+    await shows({ laptop: page }, "alarms-board", "#board-models", /'<b>clog<\/b>'[^]*sudo signet-agent label/);
+    await hasNoAccuracy();
+    await page.unrouteAll({ behavior: "wait" });
+    for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
 test("the first screen of thirty boards has the health, one remedy, and the board that is gone", async () => {
   const fleet = new Fleet();
   const names = Array.from({ length: 30 }, (_, i) => `room-${i + 10}`);
@@ -477,7 +528,7 @@ test("the first screen of thirty boards has the health, one remedy, and the boar
     const pages = { phone: await open(fleet.address, { ...phone, viewport: { width: 390, height: 740 } }), laptop: await open(fleet.address, { viewport: { width: 1280, height: 860 } }) };
     await shows(pages, "thirty-idle", "#connected", /^30 of 30 boards connected/);
     await fleet.signet("start", "job.toml", "--wait", "--rounds", "100");
-    await shows(pages, "thirty", card("rooms"), /✓ healthy[^]*In use: run 1 on 30 boards/);
+    await shows(pages, "thirty", card("rooms"), /✓ training is healthy[^]*In use: run 1 on 30 boards/);
     await services[20].stop();
     await assert.rejects(fleet.signet("start", "job.toml", "--wait", "--rounds", "100"));
     await shows(pages, "thirty-sick", `${card("rooms")} .health`, /^Last good run .* is withheld: .*\s+Check the power .*signet forget room-30$/);

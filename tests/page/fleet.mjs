@@ -89,6 +89,18 @@ export function loadLog(seed, days) {
   return lines.join("\n") + "\n";
 }
 
+/** Three days of a pump from 2026-03-01 on. A clog lasts from 14:00 to 14:40 on the first. */
+export function pumpLog({ seed, level, isClogged = false }) {
+  const lines = ["time,flow,bar"];
+  const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
+  for (let minute = 0; minute < 3 * 1440; minute++) {
+    const time = new Date(Date.UTC(2026, 2, 1, 0, minute)).toISOString().slice(0, 16).replace("T", " ");
+    const change = isClogged && minute >= 840 && minute < 880 ? 8 : 0;
+    lines.push(`${time},${(level - change + 3 * random()).toFixed(2)},${(level + change + 3 * random()).toFixed(2)}`);
+  }
+  return lines.join("\n") + "\n";
+}
+
 /** With the plain majority, which outvotes a board that differs. */
 export const roomJob = `name = "room"
 data = { format = "csv", label = "state", classes = ["empty", "quiet", "busy"], features = ["temperature", "co2"], distribution = "equal" }

@@ -13,10 +13,10 @@ function stateMood({ state, mood }) {
     return state.mood === "good" ? mood : state.mood;
 }
 function boardTable(boards) {
-    const measure = shown.map((board) => measured(board, board.targets)).find((score) => score !== null)?.name;
+    const measure = shown.map((board) => measured(board, board.targets, board.wrong)).find((score) => score !== null)?.name;
     const agrees = shown.some(({ agreement }) => agreement !== null);
     const rows = boards.flatMap((board) => {
-        const score = measured(board, board.targets);
+        const score = measured(board, board.targets, board.wrong);
         const cells = [make("td", stateMood(board), `${board.state.sign} ${board.state.text}`)];
         if (measure !== undefined)
             cells.push(make("td", board.isPoor ? "figure wait" : "figure", score === null ? "–" : figure(score)));
@@ -81,12 +81,12 @@ function drawStrip(strip) {
     box.setAttribute("role", "img");
     box.setAttribute("aria-label", answers);
 }
-function facts(agent, targets) {
+function facts(agent, targets, wrong) {
     const data = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
     if (agent.adapted_loss !== null)
-        data.unshift(["Adapted", result(scoreOf(agent, "adapted_"), targets)]);
+        data.unshift(["Adapted", result(scoreOf(agent, "adapted_"), targets, wrong)]);
     if (agent.holdout_samples > 0)
-        data.unshift(["Result", `${result(scoreOf(agent, "holdout_"), targets)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+        data.unshift(["Result", `${result(scoreOf(agent, "holdout_"), targets, wrong)} on ${count(agent.holdout_samples, "held-out sample")}`]);
     if (["idle", "absent"].includes(agent.state))
         return data;
     const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
@@ -109,6 +109,6 @@ export function showBoard(run, board, details) {
     setWord(byId("board-state"), board === undefined ? "" : stateMood(board), board === undefined ? "" : `${board.state.sign} ${board.state.text}`);
     setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
     drawStrip(details?.strip ?? null);
-    const known = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets)]];
-    showFacts(byId("board-facts"), details === null ? known : facts(details.agent, board?.targets ?? []));
+    const known = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets, board.wrong)]];
+    showFacts(byId("board-facts"), details === null ? known : facts(details.agent, board?.targets ?? [], board?.wrong ?? ""));
 }

@@ -8,6 +8,9 @@ export function leadsWithAdapted(result) {
 export function scoreInUse(result) {
     return leadsWithAdapted(result) ? scoreOf(result, "adapted_") : result;
 }
+export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy, is_of_faults: isOfFaults }) {
+    return board !== "" && !(isOfFaults && accuracy === 1);
+}
 export function isOver({ state }) {
     return ["ended", "done", "stopped", "failed", "killed", "unreadable"].includes(state);
 }

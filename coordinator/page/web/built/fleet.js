@@ -9,7 +9,7 @@ let refreshes = 0;
 function needAttention(some, all, thing) {
     return ["wait", `${some.toLocaleString("en")}${some === all ? "" : ` of ${all.toLocaleString("en")}`} ${thing}${all === 1 ? "" : "s"} need${some === 1 ? "s" : ""} attention`];
 }
-function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems }) {
+function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems }, runs) {
     const sick = jobs.filter(({ healthy }) => !healthy).length;
     const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
     if (sick > 0)
@@ -18,7 +18,10 @@ function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems }
         return needAttention(troubled, total, "board");
     if (problem !== "" || unknown.length > 0)
         return ["wait", "Needs attention"];
-    return total === 0 ? ["off", "No boards yet"] : ["good", "No problems"];
+    if (total === 0)
+        return ["off", "No boards yet"];
+    const watchesMachines = runs.some((run) => run.is_of_faults && jobs.some(({ name }) => name === run.job));
+    return ["good", watchesMachines ? "No problems with the training" : "No problems"];
 }
 function cardOf(job) {
     const card = cards.get(job) ?? new JobCard(job);
@@ -35,7 +38,7 @@ export async function refreshFleet(run) {
     const [[rest, fleet], runs] = await Promise.all([ask(cardOf("")), allRuns(run)]);
     const shown = [...(await Promise.all(jobNames(status, fleet).map(cardOf).map(ask))), [rest, fleet]];
     if (refresh !== refreshes)
-        return stateOf(status, fleet);
+        return stateOf(status, fleet, runs);
     const isMissed = find.value !== "" && shown.every(([, { matching }]) => matching === 0);
     setText(byId("connected"), isMissed ? "No board has such a name." : fleet.total === 0 ? "" : `${fleet.connected.toLocaleString("en")} of ${count(fleet.total, "board")} connected`);
     find.hidden = fleet.total <= listedAtFirst && find.value === "";
@@ -48,5 +51,5 @@ export async function refreshFleet(run) {
     const nights = runs.filter(({ id }) => /^\d+$/.test(id)).sort((a, b) => a.time - b.time);
     for (const [card, boards] of shown)
         card.show(run, nights.filter(({ job }) => job === card.name), boards);
-    return stateOf(status, fleet);
+    return stateOf(status, fleet, runs);
 }

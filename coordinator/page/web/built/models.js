@@ -1,6 +1,6 @@
 import { boardAddress, byId, command, join, link, make, runLink, table, tableRow, update } from "./dom.js";
 import { capital, count, date, figure, measured, number, result, signet, time } from "./words.js";
-const problemWords = { absent: "not connected", not_arrived: "model not received", inaccurate: "loses to the trivial answer" };
+const problemWords = { absent: "not connected", not_arrived: "model not received", inaccurate: "loses to the trivial answer", only_alarms: "has only rows with alarms" };
 function problemWord(problem) {
     return [problem === "failed" ? "bad" : "wait", problemWords[problem] ?? problem.replaceAll("_", " ")];
 }
@@ -33,19 +33,29 @@ function offerText({ state, offered, reason }) {
         default: return "";
     }
 }
+function wrongOn({ is_of_faults: isOfFaults, alarms }) {
+    return !isOfFaults ? "" : alarms === null ? "mistakes" : "false alarms";
+}
+function alarmTexts({ alarms, alarms_unknown: isUnknown }) {
+    if (alarms === null)
+        return isUnknown ? ["It does not report its alarms, as with an older agent or a privacy budget"] : [];
+    const texts = alarms.classes.map(({ name, days, newest_age_days: age }) => `Unanswered alarms of '${name}' on ${String(days)} of the last 7 days, the newest ${age === 0 ? "under a day" : count(age, "day")} old`);
+    return alarms.left_out_percent === 0 ? texts : [...texts, `It leaves out ${String(alarms.left_out_percent)} % of its rows, which are near alarms`];
+}
 function troubles({ failure, problems, connected, heard }) {
     const contact = heard === null ? "It has never connected" : `Last contact ${date(heard)}`;
     return [problems.length > 0 ? capital(failure) : "", connected ? "" : contact].filter((text) => text !== "");
 }
 export function reasons(boards, job) {
     return boards.flatMap((board) => {
-        const texts = [...board.models.filter((model) => model.job === job).map(offerText), ...troubles(board)].filter((text) => text !== "");
+        const texts = [...board.models.filter((model) => model.job === job).flatMap((model) => [offerText(model), ...alarmTexts(model)]), ...troubles(board)].filter((text) => text !== "");
         return texts.length === 0 ? [] : [join("p", "note", make("b", "", `${board.name}: `), texts.join(". "))];
     });
 }
 export function modelTable(boards, job) {
     const models = boards.map((board) => board.models.find((model) => model.job === job));
-    const scores = models.map((model) => (model === undefined ? null : measured(model, [])));
+    const hasMistakes = models.some((model) => model !== undefined && wrongOn(model) === "mistakes");
+    const scores = models.map((model) => (model === undefined ? null : measured(model, [], hasMistakes && model.is_of_faults ? "mistakes" : wrongOn(model))));
     const measure = scores.find((score) => score !== null)?.name;
     const hasLive = models.some((model) => (model?.live_error ?? null) !== null);
     const rows = boards.map((board, i) => {
@@ -64,10 +74,13 @@ export function modelTable(boards, job) {
     return table(["board", "model", ...(measure === undefined ? [] : [measure]), ...(hasLive ? ["live error / trivial"] : []), "state"], rows);
 }
 function modelLines(run, board, model) {
-    const score = result(model, []);
+    const score = result(model, [], wrongOn(model));
     const lines = [make("h2", "", model.job), join("p", "", ...inUse(model), score === "–" ? "" : ` · ${score}`), make("p", "note", offerText(model))];
     if (model.live_error !== null)
         lines.push(make("p", "note", `Live error ${number(model.live_error)}, trivial answer ${number(model.live_trivial_error)} (${count(model.live_forecasts, "forecast")})`));
+    lines.push(...alarmTexts(model).map((text) => make("p", "note", text)));
+    if ((model.alarms?.classes.length ?? 0) > 0)
+        lines.push(join("p", "note", "To confirm or dismiss them, run on this board: ", command("sudo signet-agent label")));
     if (isInaccurate(board, model))
         lines.push(make("p", "wait", "It loses to the trivial answer"));
     if (model.state === "declined")

@@ -7,11 +7,13 @@ import { connection, showBoardModels } from "./models.js";
 import { showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
 import { standings } from "./standing.js";
-import { bytes, capital, count, number, percent, runState, signet, time } from "./words.js";
+import { bytes, capital, count, number, percent, runState, signet, time, wrongIn1000, wrongOf } from "./words.js";
 const views = ["fleet", "run", "runs", "board"];
 const every = 2000;
 const charts = {
     accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
+    falseAlarms: new Chart("False alarms in 1,000", (value) => number(value)),
+    mistakes: new Chart("Mistakes in 1,000", (value) => number(value)),
     testLoss: new Chart("Evaluation loss", (value) => number(value)),
     testError: new Chart("Evaluation error (RMS)", (value) => number(value)),
     loss: new Chart("Training loss", (value) => number(value)),
@@ -115,7 +117,10 @@ function showCharts({ rounds, newest: single, evaluations, status }) {
     const from = shown.round[0] ?? 0;
     const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null]).filter(([round]) => round >= from);
     const inUnits = status.quality.targets.length > 0 && status.quality.loss !== status.quality.mean_error;
-    charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => accuracy) });
+    const wrong = wrongOf(status.quality);
+    charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => (wrong === "" ? accuracy : null)) });
+    for (const [chart, name] of [[charts.falseAlarms, "false alarms"], [charts.mistakes, "mistakes"]])
+        chart.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => (wrong === name && accuracy !== null ? wrongIn1000(accuracy) : null)) });
     charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null && !inUnits ? loss : null)) });
     charts.testError.show({ x: judged.map(([round]) => round), y: judged.map(([, , loss]) => (inUnits && loss !== null ? Math.sqrt(loss) : null)) });
     const x = shown.round.map((round, i) => round + (shown.count[i] ?? 1));
@@ -262,7 +267,7 @@ async function refresh() {
     if (!document.hidden)
         timer = window.setTimeout(() => void refresh(), every);
 }
-for (const chart of [charts.accuracy, charts.testLoss, charts.testError, charts.loss])
+for (const chart of [charts.accuracy, charts.falseAlarms, charts.mistakes, charts.testLoss, charts.testError, charts.loss])
     byId("charts").append(chart.element);
 for (const chart of [charts.rate, charts.agreement, charts.voters])
     byId("vote-charts").append(chart.element);

@@ -1,16 +1,21 @@
-import { isOver, leadsWithAdapted, scoreOf } from "./data.js";
+import { hasWorstBoard, isOver, leadsWithAdapted, scoreOf } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
-import { capital, count, figure, fileName, findings, measured, number, percent, result, signet } from "./words.js";
+import { capital, count, falseAlarmCount, figure, fileName, findings, measured, number, percent, result, signet, wrongOf } from "./words.js";
 const classesListed = 20;
 function isOfOwnModels(q) {
-    return q.evaluated_boards > 0 && leadsWithAdapted(q);
+    return q.evaluated_boards > 0 && leadsWithAdapted(q) && falseAlarmCount(q) === "";
 }
 function headline({ quality: q }) {
-    if (q.evaluated_boards > 0 && q.classes === 1)
+    if (falseAlarmCount(q) !== "")
+        return `False alarms: ${falseAlarmCount(q)} normal samples`;
+    if (q.evaluated_boards > 0 && q.classes === 1 && !q.is_of_faults)
         return "Untested: all held-out samples have one class";
     const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
-    const score = measured(isOfOwnModels(q) ? scoreOf(q, "adapted_") : q, q.targets);
+    const score = measured(isOfOwnModels(q) ? scoreOf(q, "adapted_") : q, q.targets, wrongOf(q));
     return score === null ? "Check it before you use it" : `${capital(score.name)} on ${source}: ${figure(score, q.targets).replace(" %", "\u00a0%")}`;
+}
+function faultsText({ weakest_recall: recall }) {
+    return recall === null ? "" : `It finds each fault in ${recall < 1 ? `at least ${String(Math.floor(100 * recall))} %` : "all"} of the measured rows.`;
 }
 function whyNotEvaluated(status) {
     if (status.state === "killed")
@@ -26,20 +31,22 @@ function resultModel({ quality: q, state, outcome, round, model, best_model: bes
 }
 function showQuality(run, boards) {
     const q = run.status.quality;
-    const facts = [];
+    const facts = q.is_of_faults ? findings(q) : [];
     const add = (name, score, about = "") => {
         if (score.accuracy !== null || score.loss !== null)
-            facts.push([name, result(score, q.targets) + (about === "" ? "" : ` (${about})`)]);
+            facts.push([name, result(score, q.targets, wrongOf(q)) + (about === "" ? "" : ` (${about})`)]);
     };
     if (isOfOwnModels(q))
         add("Shared model", q, `before ${count(q.adapted_boards, "board")} adapted it`);
     else
         add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
-    add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
+    if (!q.is_of_faults)
+        add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
     add("Starting model", scoreOf(q, "start_"));
-    if (q.worst_board !== "")
-        facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets)}`]);
-    facts.push(...findings(q));
+    if (hasWorstBoard(q))
+        facts.push(["Worst board", `${q.worst_board}: ${result(scoreOf(q, "worst_"), q.targets, wrongOf(q))}`]);
+    if (!q.is_of_faults)
+        facts.push(...findings(q));
     for (const { name, samples, recall, precision } of q.rare_classes) {
         const right = precision === null ? "" : `, precision ${percent(precision)}`;
         facts.push([`Rare class '${name}'`, `recall ${percent(recall)}${right} (${count(samples, "sample")})`]);
@@ -62,8 +69,8 @@ function showQuality(run, boards) {
         showAnswer("quality", "off", "Not known", whyNotEvaluated(run.status));
     else if (weak.length > 0)
         showAnswer("quality", "wait", word, worse.join(" "));
-    else if (q.verdict === "better")
-        showAnswer("quality", run.good ? "good" : isOver(run.status) ? "off" : "busy", word, "It is better than the trivial answer.");
+    else if (q.is_of_faults || q.verdict === "better")
+        showAnswer("quality", run.good ? "good" : isOver(run.status) ? "off" : "busy", word, q.is_of_faults ? faultsText(q) : "It is better than the trivial answer.");
     else
         showAnswer("quality", "off", word, q.verdict === "" ? "There is no trivial answer that it could beat." : "It is not clearly better than the trivial answer.");
     byId("quality").hidden = facts.length + q.warnings.length === 0 && !(isOver(run.status) && run.status.round > 0);
@@ -84,27 +91,39 @@ function useOfModel(run) {
     const deploy = serving && /^\d+$/.test(id) ? [run.good ? "To go back to it: " : "To offer it anyway: ", command(signet(run, `deploy ${id}${run.good ? " --force" : ""}`))] : [];
     return run.good ? deploy : ["It is not offered to the boards automatically. ", ...deploy];
 }
+function modelHint({ model_use: use }) {
+    const predict = (options = "") => ["Use it with ", make("code", "", `signet predict MODEL DATA${options}`)];
+    switch (use) {
+        case "direct": return [...predict(), "."];
+        case "needs_levels": return [...predict(" --normal LOG"), ", where LOG has rows of the healthy machine. Each board's own file has its levels already."];
+        case "only_on_boards": return ["It lacks the scales or layers that each board has for itself, so predict with a board's own file."];
+        case "external": return ["Load it into your own program, which knows its layers."];
+    }
+}
 function showModel(run) {
     const { status, download } = run;
     byId("model").hidden = download === "";
     update(byId("model-use"), [join("p", "note", ...useOfModel(run)), downloadLink(status.id, "Download", "button")]);
+    update(byId("model-hint"), [join("span", "", ...modelHint(run), " On the coordinator's machine, this model is:")]);
     setText(byId("model-file"), download);
     const other = download === status.model ? status.best_model : status.model;
-    const best = result(scoreOf(status, "best_"), status.quality.targets);
+    const best = result(scoreOf(status, "best_"), status.quality.targets, wrongOf(status.quality));
     byId("other-text").hidden = byId("other-file").hidden = other === "";
     setText(byId("other-text"), other === status.model ? "This model of an earlier round was chosen over the last one, which is:" : `The best model of an earlier round (${best}) is:`);
     setText(byId("other-file"), other);
 }
-function confusionTable(classes, confusion) {
-    const rows = classes.map(({ name, samples, accuracy }, label) => {
+function confusionTable(classes, confusion, isOfFaults) {
+    const rows = classes.flatMap(({ name, samples, accuracy }, label) => {
+        if (isOfFaults && samples === 0)
+            return [];
         const cells = (confusion[label] ?? []).map((n, found) => {
             const cell = make("td", found === label ? "right" : "wrong", n === 0 ? "·" : n.toLocaleString("en"));
             cell.style.setProperty("--share", `${(45 * Math.sqrt(n / Math.max(1, samples))).toFixed(0)}%`);
             return cell;
         });
-        return tableRow(name, [make("td", "figure", percent(accuracy, 1)), ...cells]);
+        return tableRow(name, isOfFaults ? cells : [make("td", "figure", percent(accuracy, 1)), ...cells]);
     });
-    const matrix = table(["true class", "correct", ...classes.map(({ name }) => name)], rows);
+    const matrix = table(["true class", ...(isOfFaults ? [] : ["correct"]), ...classes.map(({ name }) => name)], rows);
     matrix.className = "matrix";
     return matrix;
 }
@@ -118,9 +137,11 @@ function showClasses(run) {
     const worst = [...classes].sort((a, b) => (a.accuracy ?? 1) - (b.accuracy ?? 1)).slice(0, classesListed);
     setText(child(section, ".note"), whole ? `Confusion matrix on ${samples}: each row has the samples of a class, each column a prediction.` : `The worst ${String(worst.length)} of ${String(classes.length)} classes, on ${samples}.`);
     const rows = worst.map((one) => tableRow(one.name, [percent(one.accuracy, 1), one.samples.toLocaleString("en")]));
-    update(child(section, ".table"), [whole ? confusionTable(classes, confusion) : table(["class", "correct", "samples"], rows)]);
+    update(child(section, ".table"), [whole ? confusionTable(classes, confusion, run.status.quality.is_of_faults) : table(["class", "correct", "samples"], rows)]);
 }
-function showDifferences({ differences }) {
+function showDifferences({ status: { differences }, model_use: use }) {
+    const advice = use === "needs_levels" ? "Each board subtracts its own level, so the machines may differ in these." : "Check the sensor and its unit; boards in different places may differ for good reason.";
+    setText(child(byId("differences"), ".note"), `Means of columns when the run began. ${advice}`);
     byId("differences").hidden = differences.length === 0;
     const rows = differences.map((one) => tableRow(one.board, [one.column, number(one.mean), make("td", "figure", `${number(one.usual_mean)} ± ${number(one.usual_deviation, 2)}`)]));
     update(child(byId("differences"), ".table"), [table(["board", "column", "here", "elsewhere"], rows)]);
@@ -130,5 +151,5 @@ export function showResults(run, boards) {
     showPrivacy(run.status);
     showModel(run);
     showClasses(run);
-    showDifferences(run.status);
+    showDifferences(run);
 }

@@ -1,5 +1,5 @@
 import { isOver } from "./data.js";
-import { boardState, number } from "./words.js";
+import { boardState, number, wrongOf } from "./words.js";
 const weakAccuracy = 0.1;
 const weakLoss = 3;
 const order = { bad: 0, wait: 1, good: 2, off: 3 };
@@ -22,8 +22,9 @@ export function standings(run) {
     const { boards, status } = run;
     const usualAccuracy = median(boards.accuracy, 1);
     const usualLoss = median(boards.loss, -1);
-    const { verdict, balanced_accuracy: balanced = null, trivial_accuracy: plain } = status.quality;
-    const trivial = balanced !== null || verdict === "finds_rare_classes" ? 0 : (plain ?? 0);
+    const { verdict, balanced_accuracy: balanced = null, trivial_accuracy: plain, is_of_faults: isOfFaults } = status.quality;
+    const trivial = isOfFaults || balanced !== null || verdict === "finds_rare_classes" ? 0 : (plain ?? 0);
+    const differences = run.model_use === "needs_levels" ? [] : status.differences;
     const all = boards.name.map((name, i) => {
         const [accuracy, loss] = [boards.accuracy[i] ?? null, boards.loss[i] ?? null];
         const remark = stateOf(run, i) === "other_data" ? "" : (boards.remark[i] ?? "");
@@ -33,11 +34,11 @@ export function standings(run) {
         const isPoor = isWeak || (accuracy !== null && accuracy + chance < trivial);
         if (isPoor)
             remarks.push(isWeak ? "the model is much worse here than on the other boards" : "the model is worse than the trivial answer here");
-        for (const one of status.differences.filter(({ board }) => board === name).slice(0, 3))
+        for (const one of differences.filter(({ board }) => board === name).slice(0, 3))
             remarks.push(`its '${one.column}' is around ${number(one.mean)}, elsewhere ${number(one.usual_mean)}`);
         const state = boardState(stateOf(run, i));
         const mood = state.mood !== "bad" && (isPoor || remark !== "") ? "wait" : state.mood;
-        return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
+        return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, wrong: wrongOf(status.quality), agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
     });
     const rank = (one) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
     const score = (one) => (one.isPoor ? (one.accuracy ?? -(one.loss ?? 0)) : -Number.MAX_VALUE);

@@ -46,7 +46,23 @@ export function capital(text) {
         return text;
     return text.charAt(0).toUpperCase() + text.slice(1);
 }
-export function measured({ accuracy, balanced_accuracy: balanced = null, loss, mean_error: error }, targets) {
+export function wrongOf(of) {
+    if (!of.is_of_faults)
+        return "";
+    return of.false_alarms_in_1000 !== null && (of.trivial_accuracy ?? 0) >= 1 - 1e-9 ? "false alarms" : "mistakes";
+}
+export function wrongIn1000(accuracy) {
+    return accuracy > 1 - 1e-9 ? 0 : 1000 * (1 - accuracy);
+}
+export function rate(value, wrong) {
+    return { name: `${wrong} in 1,000`, value, isShare: false, isRate: true };
+}
+export function per1000(value) {
+    return value > 0 && value < 0.1 ? "under 0.1" : value.toFixed(1);
+}
+export function measured({ accuracy, balanced_accuracy: balanced = null, loss, mean_error: error }, targets, wrong = "") {
+    if (wrong !== "" && accuracy !== null)
+        return rate(wrongIn1000(accuracy), wrong);
     if (balanced !== null)
         return { name: "balanced accuracy", value: balanced, isShare: true };
     if (accuracy !== null)
@@ -57,12 +73,16 @@ export function measured({ accuracy, balanced_accuracy: balanced = null, loss, m
         return null;
     return targets.length === 0 ? { name: "loss", value: loss, isShare: false } : { name: "RMS error", value: Math.sqrt(loss), isShare: false };
 }
-export function figure({ value, isShare }, targets = []) {
+export function figure({ value, isShare, isRate = false }, targets = []) {
+    if (isRate)
+        return per1000(value);
     return isShare ? percent(value, 1) : number(value, 4) + (targets.length === 1 ? ` ${targets[0] ?? ""}` : "");
 }
-export function result(score, targets) {
-    const one = measured(score, targets);
-    return one === null ? "–" : `${one.name} ${figure(one, targets)}`;
+export function result(score, targets, wrong = "") {
+    const one = measured(score, targets, wrong);
+    if (one === null)
+        return "–";
+    return one.isRate === true ? `${figure(one)} ${one.name}` : `${one.name} ${figure(one, targets)}`;
 }
 export function number(value, digits = 3) {
     if (value === null)
@@ -100,8 +120,16 @@ export function count(n, thing) {
 export function fileName(path) {
     return path.slice(path.lastIndexOf("/") + 1);
 }
-function falseAlarms(rate, of) {
-    const figure = rate > 0 && rate < 0.1 ? "under 0.1" : rate.toFixed(1);
+export function falseAlarmCount({ is_of_faults: isOfFaults, false_alarms_in_1000: in1000, normal_samples: samples }) {
+    if (!isOfFaults || in1000 === null)
+        return "";
+    const exact = (in1000 * samples) / 1000;
+    return `${(exact < 1e-6 ? 0 : Math.max(1, Math.round(exact))).toLocaleString("en")} of ${samples.toLocaleString("en")}`;
+}
+function falseAlarms(in1000, of) {
+    const [figure, counted] = [per1000(in1000 < 1e-9 ? 0 : in1000), falseAlarmCount(of)];
+    if (counted !== "")
+        return `${counted} held-out samples of '${of.normal_class}' (${figure} in 1,000${of.adapted_accuracy === null ? "" : ", before the boards adapt the model"})`;
     const few = of.normal_samples < 1000 ? `, measured on only ${String(of.normal_samples)}` : "";
     return `${figure} in 1,000 held-out samples of '${of.normal_class}'${few}${of.adapted_accuracy === null ? "" : " (before the boards adapt the model)"}`;
 }
@@ -113,7 +141,7 @@ export function findings(of) {
     const facts = [];
     if (of.false_alarms_in_1000 !== null)
         facts.push(["False alarms", falseAlarms(of.false_alarms_in_1000, of)]);
-    if (of.weakest_recall !== null && !of.finds_all_classes)
+    if (of.weakest_recall !== null && (of.is_of_faults || !of.finds_all_classes))
         facts.push(["Weakest class", weakestClass(of)]);
     if (of.new_classes.length > 0)
         facts.push(["New classes", `${of.new_classes.map((name) => `'${name}'`).join(", ")}, which the last good run lacked`]);

@@ -1,7 +1,7 @@
 import { scoreOf, type Board, type Strip } from "./data.js";
 import { boardAddress, byId, join, link, make, setText, setWord, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
-import { count, figure, measured, number, percent, result, time } from "./words.js";
+import { count, figure, measured, number, percent, result, time, type Wrong } from "./words.js";
 
 /** So many boards are listed at first; more than this also have a map. */
 const listed = 12;
@@ -22,10 +22,10 @@ function stateMood({ state, mood }: Standing): string {
 
 /** A column is left out if no board has a figure for it. A board's remarks have a row of their own. */
 function boardTable(boards: Standing[]): HTMLElement {
-  const measure = shown.map((board) => measured(board, board.targets)).find((score) => score !== null)?.name;
+  const measure = shown.map((board) => measured(board, board.targets, board.wrong)).find((score) => score !== null)?.name;
   const agrees = shown.some(({ agreement }) => agreement !== null);
   const rows = boards.flatMap((board) => {
-    const score = measured(board, board.targets);
+    const score = measured(board, board.targets, board.wrong);
     const cells = [make("td", stateMood(board), `${board.state.sign} ${board.state.text}`)];
     if (measure !== undefined) cells.push(make("td", board.isPoor ? "figure wait" : "figure", score === null ? "–" : figure(score)));
     if (agrees) cells.push(make("td", "figure", percent(board.agreement)));
@@ -95,10 +95,10 @@ function drawStrip(strip: Strip | null): void {
   box.setAttribute("aria-label", answers);
 }
 
-function facts(agent: Board["agent"], targets: string[]): [string, string][] {
+function facts(agent: Board["agent"], targets: string[], wrong: Wrong): [string, string][] {
   const data: [string, string][] = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
-  if (agent.adapted_loss !== null) data.unshift(["Adapted", result(scoreOf(agent, "adapted_"), targets)]);
-  if (agent.holdout_samples > 0) data.unshift(["Result", `${result(scoreOf(agent, "holdout_"), targets)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+  if (agent.adapted_loss !== null) data.unshift(["Adapted", result(scoreOf(agent, "adapted_"), targets, wrong)]);
+  if (agent.holdout_samples > 0) data.unshift(["Result", `${result(scoreOf(agent, "holdout_"), targets, wrong)} on ${count(agent.holdout_samples, "held-out sample")}`]);
   if (["idle", "absent"].includes(agent.state)) return data;
   const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
   const all: [string, string][] = [
@@ -122,6 +122,6 @@ export function showBoard(run: string, board: Standing | undefined, details: Boa
   setWord(byId("board-state"), board === undefined ? "" : stateMood(board), board === undefined ? "" : `${board.state.sign} ${board.state.text}`);
   setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
   drawStrip(details?.strip ?? null);
-  const known: [string, string][] = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets)]];
-  showFacts(byId("board-facts"), details === null ? known : facts(details.agent, board?.targets ?? []));
+  const known: [string, string][] = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets, board.wrong)]];
+  showFacts(byId("board-facts"), details === null ? known : facts(details.agent, board?.targets ?? [], board?.wrong ?? ""));
 }

@@ -32,6 +32,7 @@ export interface Findings {
   false_alarms_in_1000: number | null;
   normal_samples: number;
   new_classes: string[];
+  is_of_faults: boolean;
 }
 
 export interface Quality extends Findings, Score, Score<"trivial_">, Score<"worst_">, Score<"start_">, Score<"adapted_"> {
@@ -125,6 +126,8 @@ export interface Run {
   good: boolean;
   /** The path of the model that can be downloaded, or "". */
   download: string;
+  /** What `signet predict` needs for that file. */
+  model_use: "direct" | "needs_levels" | "only_on_boards" | "external";
   /** It is not the coordinator's current run. */
   earlier: boolean;
   /** The number of boards that use the model of an earlier run. */
@@ -203,6 +206,12 @@ export interface RunResult extends Findings, Score, Score<"trivial_">, Score<"wo
   settings?: string;
 }
 
+/** What a board's model finds in the later rows of its log. Days count back from the log's last row. */
+export interface AlarmReport {
+  left_out_percent: number;
+  classes: { name: string; days: number; newest_age_days: number }[];
+}
+
 export interface FleetModel extends Score {
   job: string;
   state: string;
@@ -214,6 +223,9 @@ export interface FleetModel extends Score {
   live_error: number | null;
   live_trivial_error: number | null;
   live_forecasts: number;
+  alarms: AlarmReport | null;
+  alarms_unknown: boolean;
+  is_of_faults: boolean;
   problems: string[];
 }
 
@@ -235,6 +247,11 @@ export interface Fleet {
   problems: { problem: string; boards: number }[];
   in_use: { job: string; id: string; listed: boolean; boards: number }[];
   boards: FleetBoard[];
+}
+
+/** In a job for faults without a mistake, no board is the worst. */
+export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy, is_of_faults: isOfFaults }: Quality | RunResult): boolean {
+  return board !== "" && !(isOfFaults && accuracy === 1);
 }
 
 export function isOver({ state }: Status): boolean {

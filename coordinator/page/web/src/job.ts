@@ -3,7 +3,7 @@ import { Chart } from "./chart.js";
 import { isOver, scoreInUse, scoreOf, type Fleet, type JobHealth, type Run, type RunResult } from "./data.js";
 import { byId, child, command, join, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
 import { modelTable, reasons, runOf } from "./models.js";
-import { capital, count, figure, findings, measured, number, percent, runState, signet, type Measured } from "./words.js";
+import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, rate, runState, signet, wrongOf, type Measured } from "./words.js";
 
 export const listedAtFirst = 12;
 const listedPerClick = 100;
@@ -16,10 +16,16 @@ interface Night {
   offered: boolean;
 }
 
+/** A job for faults is followed by its false alarms. */
+function scoreOfNight(run: RunResult): Measured | null {
+  if (run.is_of_faults && run.false_alarms_in_1000 !== null) return rate(run.false_alarms_in_1000, "false alarms");
+  return measured(scoreInUse(run), run.targets, wrongOf(run));
+}
+
 /** The finished runs that have the same measure as the last one. */
 function nightsOf(runs: RunResult[], health: JobHealth | undefined): Night[] {
   const nights = runs.flatMap((run) => {
-    const [score, trivial] = [measured(scoreInUse(run), run.targets), measured(scoreOf(run, "trivial_"), run.targets)];
+    const [score, trivial] = [scoreOfNight(run), measured(scoreOf(run, "trivial_"), run.targets)];
     if (run.state !== "done" || run.is_untested || score === null) return [];
     return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.id === health?.good_run }];
   });
@@ -27,6 +33,8 @@ function nightsOf(runs: RunResult[], health: JobHealth | undefined): Night[] {
 }
 
 function verdictText({ run, score, trivial }: Night): string {
+  if (falseAlarmCount(run) !== "") return `has false alarms in ${falseAlarmCount(run)} normal samples`;
+  if (run.is_of_faults) return `has ${figure(score)} ${score.name}`;
   const leads = trivial === null || score.value > trivial === score.isShare;
   if (run.verdict === "") return "has no trivial answer to beat";
   if (run.verdict === "better") return `is better than the trivial answer${leads ? "" : " on at least half of the boards"}`;
@@ -39,11 +47,13 @@ function verdictLine(run: RunResult, night: Night | undefined, isSick: boolean):
   const link = runLink(run.id, `Run ${run.id}`);
   if (night === undefined) return join("span", "", link, run.is_untested ? " is untested, because all held-out samples have one class." : " was not evaluated.");
   if (!night.offered) return join("span", isSick ? "wait" : "", link, ` ${verdictText(night)}. It was not offered to the boards.`);
-  return join("span", run.verdict === "better" ? "good" : "", link, ` ${verdictText(night)}.`);
+  const isGood = run.is_of_faults ? run.warnings.length === 0 : run.verdict === "better";
+  return join("span", isGood ? "good" : "", link, ` ${verdictText(night)}.`);
 }
 
 /** What the chart would show of this night. */
 function figuresOf({ run, score, trivial }: Night): [string, string][] {
+  if (run.is_of_faults) return []; // The verdict has its figure.
   const facts: [string, string][] = [[capital(score.name), figure(score, run.targets)]];
   if (trivial !== null) facts.push(["Trivial answer", figure({ ...score, value: trivial }, run.targets)]);
   return facts;
@@ -89,8 +99,9 @@ export class JobCard {
     const [nights, isSick] = [nightsOf(runs, health), health?.healthy === false];
     this.element.hidden = this.name === "" && fleet.matching === 0;
     this.element.classList.toggle("sick", isSick);
-    setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" ? "" : "✓ healthy");
+    setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" ? "" : "✓ training is healthy");
     const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text)), ...remedyLines(run, health)];
+    if (!isSick && runs.some((one) => one.is_of_faults)) lines.push(make("p", "note", "This is the state of the training, not of the machines. For alerts within minutes, run the prediction service on the boards."));
     update(this.part(".health"), this.name === "" ? [] : [...lines, ...openRunLines(run, this.name, runs.at(-1), isSick)]);
     const last = runs.filter(({ state }) => state === "done").at(-1);
     this.showResult(last, nights, isSick);
@@ -121,6 +132,7 @@ export class JobCard {
       this.chart = null;
       return;
     }
+    this.part(".rival").hidden = last.run.is_of_faults;
     const title = capital(last.score.name);
     if (this.chart?.title !== title) {
       this.chart?.element.remove();

@@ -1,10 +1,10 @@
 // The models on the boards: a table for each job, and the view of one board.
 import type { FleetBoard, FleetModel, Run } from "./data.js";
 import { boardAddress, byId, command, join, link, make, runLink, table, tableRow, update } from "./dom.js";
-import { capital, count, date, figure, measured, number, result, signet, time, type Mood } from "./words.js";
+import { capital, count, date, figure, measured, number, result, signet, time, type Mood, type Wrong } from "./words.js";
 
 /** The other problems read well without their underscores. */
-const problemWords: Record<string, string> = { absent: "not connected", not_arrived: "model not received", inaccurate: "loses to the trivial answer" };
+const problemWords: Record<string, string> = { absent: "not connected", not_arrived: "model not received", inaccurate: "loses to the trivial answer", only_alarms: "has only rows with alarms" };
 
 function problemWord(problem: string): [Mood, string] {
   return [problem === "failed" ? "bad" : "wait", problemWords[problem] ?? problem.replaceAll("_", " ")];
@@ -44,6 +44,19 @@ function offerText({ state, offered, reason }: FleetModel): string {
   }
 }
 
+/** A board that reports its alarms holds out no marked rows. */
+function wrongOn({ is_of_faults: isOfFaults, alarms }: FleetModel): Wrong {
+  return !isOfFaults ? "" : alarms === null ? "mistakes" : "false alarms";
+}
+
+/** What a board says of the alarms in its log. */
+function alarmTexts({ alarms, alarms_unknown: isUnknown }: FleetModel): string[] {
+  if (alarms === null) return isUnknown ? ["It does not report its alarms, as with an older agent or a privacy budget"] : [];
+  const texts = alarms.classes.map(({ name, days, newest_age_days: age }) =>
+    `Unanswered alarms of '${name}' on ${String(days)} of the last 7 days, the newest ${age === 0 ? "under a day" : count(age, "day")} old`);
+  return alarms.left_out_percent === 0 ? texts : [...texts, `It leaves out ${String(alarms.left_out_percent)} % of its rows, which are near alarms`];
+}
+
 function troubles({ failure, problems, connected, heard }: FleetBoard): string[] {
   const contact = heard === null ? "It has never connected" : `Last contact ${date(heard)}`;
   return [problems.length > 0 ? capital(failure) : "", connected ? "" : contact].filter((text) => text !== "");
@@ -52,7 +65,7 @@ function troubles({ failure, problems, connected, heard }: FleetBoard): string[]
 /** Why each board has its state. The remedies stand once, with the health of the job. */
 export function reasons(boards: FleetBoard[], job: string): HTMLElement[] {
   return boards.flatMap((board) => {
-    const texts = [...board.models.filter((model) => model.job === job).map(offerText), ...troubles(board)].filter((text) => text !== "");
+    const texts = [...board.models.filter((model) => model.job === job).flatMap((model) => [offerText(model), ...alarmTexts(model)]), ...troubles(board)].filter((text) => text !== "");
     return texts.length === 0 ? [] : [join("p", "note", make("b", "", `${board.name}: `), texts.join(". "))];
   });
 }
@@ -60,7 +73,9 @@ export function reasons(boards: FleetBoard[], job: string): HTMLElement[] {
 /** One line for each board. A column is left out if no board has a figure for it. */
 export function modelTable(boards: FleetBoard[], job: string): HTMLElement {
   const models = boards.map((board) => board.models.find((model) => model.job === job));
-  const scores = models.map((model) => (model === undefined ? null : measured(model, [])));
+  // False alarms are mistakes too, so one column suits older and newer agents.
+  const hasMistakes = models.some((model) => model !== undefined && wrongOn(model) === "mistakes");
+  const scores = models.map((model) => (model === undefined ? null : measured(model, [], hasMistakes && model.is_of_faults ? "mistakes" : wrongOn(model))));
   const measure = scores.find((score) => score !== null)?.name;
   const hasLive = models.some((model) => (model?.live_error ?? null) !== null);
   const rows = boards.map((board, i) => {
@@ -79,9 +94,11 @@ export function modelTable(boards: FleetBoard[], job: string): HTMLElement {
 }
 
 function modelLines(run: Run, board: FleetBoard, model: FleetModel): HTMLElement[] {
-  const score = result(model, []);
+  const score = result(model, [], wrongOn(model));
   const lines = [make("h2", "", model.job), join("p", "", ...inUse(model), score === "–" ? "" : ` · ${score}`), make("p", "note", offerText(model))];
   if (model.live_error !== null) lines.push(make("p", "note", `Live error ${number(model.live_error)}, trivial answer ${number(model.live_trivial_error)} (${count(model.live_forecasts, "forecast")})`));
+  lines.push(...alarmTexts(model).map((text) => make("p", "note", text)));
+  if ((model.alarms?.classes.length ?? 0) > 0) lines.push(join("p", "note", "To confirm or dismiss them, run on this board: ", command("sudo signet-agent label")));
   if (isInaccurate(board, model)) lines.push(make("p", "wait", "It loses to the trivial answer"));
   if (model.state === "declined") lines.push(join("p", "note", `To use run ${model.offered} anyway: `, command(signet(run, `deploy ${model.offered} ${board.name} --force`))));
   return lines;

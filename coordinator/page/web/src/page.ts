@@ -9,13 +9,15 @@ import { connection, showBoardModels } from "./models.js";
 import { showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
 import { standings, type Standing } from "./standing.js";
-import { bytes, capital, count, number, percent, runState, signet, time, type Mood, type RunMood } from "./words.js";
+import { bytes, capital, count, number, percent, runState, signet, time, wrongIn1000, wrongOf, type Mood, type RunMood } from "./words.js";
 
 const views = ["fleet", "run", "runs", "board"] as const;
 type View = (typeof views)[number];
 const every = 2000; // milliseconds between two questions
 const charts = {
   accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
+  falseAlarms: new Chart("False alarms in 1,000", (value) => number(value)),
+  mistakes: new Chart("Mistakes in 1,000", (value) => number(value)),
   testLoss: new Chart("Evaluation loss", (value) => number(value)),
   testError: new Chart("Evaluation error (RMS)", (value) => number(value)),
   loss: new Chart("Training loss", (value) => number(value)),
@@ -126,7 +128,10 @@ function showCharts({ rounds, newest: single, evaluations, status }: Run): void 
   const judged = evaluations.round.map((round, i) => [round, evaluations.accuracy[i] ?? null, evaluations.loss[i] ?? null] as const).filter(([round]) => round >= from);
   // The root of a squared error is in the unit of the targets; an absolute error is so already.
   const inUnits = status.quality.targets.length > 0 && status.quality.loss !== status.quality.mean_error;
-  charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => accuracy) });
+  const wrong = wrongOf(status.quality);
+  charts.accuracy.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => (wrong === "" ? accuracy : null)) });
+  for (const [chart, name] of [[charts.falseAlarms, "false alarms"], [charts.mistakes, "mistakes"]] as const)
+    chart.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => (wrong === name && accuracy !== null ? wrongIn1000(accuracy) : null)) });
   charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null && !inUnits ? loss : null)) });
   charts.testError.show({ x: judged.map(([round]) => round), y: judged.map(([, , loss]) => (inUnits && loss !== null ? Math.sqrt(loss) : null)) });
   // Numbered as people count, and at the last round of each point.
@@ -273,7 +278,7 @@ async function refresh(): Promise<void> {
   if (!document.hidden) timer = window.setTimeout(() => void refresh(), every);
 }
 
-for (const chart of [charts.accuracy, charts.testLoss, charts.testError, charts.loss]) byId("charts").append(chart.element);
+for (const chart of [charts.accuracy, charts.falseAlarms, charts.mistakes, charts.testLoss, charts.testError, charts.loss]) byId("charts").append(chart.element);
 for (const chart of [charts.rate, charts.agreement, charts.voters]) byId("vote-charts").append(chart.element);
 newest.addEventListener("change", show);
 // A search, a selection of runs or a longer list needs other data.

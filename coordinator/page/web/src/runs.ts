@@ -1,7 +1,7 @@
 // The list of runs, and the comparison of those that are selected.
-import { askRuns, leadsWithAdapted, scoreInUse, scoreOf, type Run, type RunResult } from "./data.js";
+import { askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, type ClassResult, type Run, type RunResult } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, fileName, percent, result, runState, time } from "./words.js";
+import { count, date, falseAlarmCount, fileName, percent, result, runState, time, wrongOf } from "./words.js";
 
 const listed = 6;
 /** The number of runs that are fetched in a refresh, on average. */
@@ -17,7 +17,14 @@ let skipped = 0;
 
 function runResult(run: RunResult): string {
   if (run.is_untested) return "untested";
-  return result(scoreInUse(run), run.targets) + (leadsWithAdapted(run) ? ", adapted" : "");
+  if (falseAlarmCount(run) !== "") return `false alarms ${falseAlarmCount(run)}`;
+  return result(scoreInUse(run), run.targets, wrongOf(run)) + (leadsWithAdapted(run) ? ", adapted" : "");
+}
+
+/** As class_text() of `signet runs`. */
+function classResult({ name, accuracy }: ClassResult, run: RunResult): string {
+  if (!run.is_of_faults || accuracy === null) return percent(accuracy, 1);
+  return name === run.normal_class ? result({ accuracy, loss: null, mean_error: null }, [], "false alarms") : `recall ${percent(accuracy, 1)}`;
 }
 
 function row(run: RunResult): HTMLElement {
@@ -27,8 +34,8 @@ function row(run: RunResult): HTMLElement {
   box.checked = selected.has(run.id);
   const [mood, state] = runState(run, run.good);
   const about = [mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
-  if (run.trivial_accuracy !== null || run.trivial_loss !== null) about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
-  if (run.worst_board !== "") about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets)}`);
+  if (!run.is_of_faults && (run.trivial_accuracy !== null || run.trivial_loss !== null)) about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
+  if (hasWorstBoard(run)) about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets, wrongOf(run))}`);
   if (run.result_model !== "") about.push(`result of ${fileName(run.result_model)}${run.is_of_network ? ", network alone" : ""}`);
   const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
   const remark = join("span", "remark", make("span", mood, state), ...about.filter((part) => part !== "").map((part) => ` · ${part}`));
@@ -71,12 +78,12 @@ async function compare(): Promise<void> {
   const rows = [
     line("Job", (run) => run.job),
     line("Result", (run) => runResult(run)),
-    line("Trivial answer", (run) => result(scoreOf(run, "trivial_"), run.targets)),
+    ...(chosen.every((run) => run.is_of_faults) ? [] : [line("Trivial answer", (run) => (run.is_of_faults ? "–" : result(scoreOf(run, "trivial_"), run.targets)))]),
     line("Rounds", (run) => run.round.toLocaleString("en")),
     line("Training time", (run) => time(run.training_s)),
     line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
-    ...group("By board", chosen.map(({ boards = [], targets }) => new Map(boards.map((one) => [one.name, result(one, targets)])))),
-    ...group("By class", chosen.map(({ classes = [] }) => new Map(classes.map((one) => [one.name, percent(one.accuracy, 1)])))),
+    ...group("By board", chosen.map((run) => new Map(run.boards?.map((one) => [one.name, result(one, run.targets, wrongOf(run))])))),
+    ...group("By class", chosen.map((run) => new Map(run.classes?.map((one) => [one.name, classResult(one, run)])))),
     ...group("Keys that differ", settingsToCompare(chosen), true),
     line("Model", (run) => join("td", "", run.model === "" ? "–" : downloadLink(run.id))),
   ];

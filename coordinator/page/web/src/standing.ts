@@ -1,12 +1,13 @@
 // Which boards need somebody's attention, and why.
 import { isOver, type Run, type Score } from "./data.js";
-import { boardState, number, type Mood, type Word } from "./words.js";
+import { boardState, number, wrongOf, type Mood, type Word, type Wrong } from "./words.js";
 
 export interface Standing extends Score {
   name: string;
   state: Word;
   /** Of a regression. */
   targets: string[];
+  wrong: Wrong;
   agreement: number | null;
   /** Its result is much worse than those of the other boards. */
   isWeak: boolean;
@@ -44,8 +45,10 @@ export function standings(run: Run): Standing[] {
   const usualAccuracy = median(boards.accuracy, 1);
   const usualLoss = median(boards.loss, -1);
   // A model for rare classes gives up plain accuracy on purpose.
-  const { verdict, balanced_accuracy: balanced = null, trivial_accuracy: plain } = status.quality;
-  const trivial = balanced !== null || verdict === "finds_rare_classes" ? 0 : (plain ?? 0);
+  const { verdict, balanced_accuracy: balanced = null, trivial_accuracy: plain, is_of_faults: isOfFaults } = status.quality;
+  const trivial = isOfFaults || balanced !== null || verdict === "finds_rare_classes" ? 0 : (plain ?? 0);
+  // Levels are meant to differ.
+  const differences = run.model_use === "needs_levels" ? [] : status.differences;
   const all = boards.name.map((name, i): Standing => {
     const [accuracy, loss] = [boards.accuracy[i] ?? null, boards.loss[i] ?? null];
     const remark = stateOf(run, i) === "other_data" ? "" : (boards.remark[i] ?? "");
@@ -55,11 +58,11 @@ export function standings(run: Run): Standing[] {
     const isWeak = accuracy === null ? loss !== null && loss > weakLoss * (usualLoss ?? Infinity) : (usualAccuracy ?? 0) - accuracy > Math.max(weakAccuracy, chance);
     const isPoor = isWeak || (accuracy !== null && accuracy + chance < trivial);
     if (isPoor) remarks.push(isWeak ? "the model is much worse here than on the other boards" : "the model is worse than the trivial answer here");
-    for (const one of status.differences.filter(({ board }) => board === name).slice(0, 3))
+    for (const one of differences.filter(({ board }) => board === name).slice(0, 3))
       remarks.push(`its '${one.column}' is around ${number(one.mean)}, elsewhere ${number(one.usual_mean)}`);
     const state = boardState(stateOf(run, i));
     const mood = state.mood !== "bad" && (isPoor || remark !== "") ? "wait" : state.mood;
-    return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
+    return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, wrong: wrongOf(status.quality), agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
   });
   const rank = (one: Standing) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
   const score = (one: Standing) => (one.isPoor ? (one.accuracy ?? -(one.loss ?? 0)) : -Number.MAX_VALUE);

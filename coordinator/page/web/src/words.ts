@@ -78,10 +78,34 @@ export interface Measured {
   value: number;
   /** A share is better if it is higher, an error if it is lower. */
   isShare: boolean;
+  /** It counts the wrong answers in 1,000 samples. */
+  isRate?: boolean;
+}
+
+/** What stands for the accuracy of a job for faults, which is near 100 % whatever its model has learned. "": another job. */
+export type Wrong = "" | "false alarms" | "mistakes";
+
+/** As measure_of() of the coordinator. */
+export function wrongOf(of: Findings & Score<"trivial_">): Wrong {
+  if (!of.is_of_faults) return "";
+  return of.false_alarms_in_1000 !== null && (of.trivial_accuracy ?? 0) >= 1 - 1e-9 ? "false alarms" : "mistakes";
+}
+
+export function wrongIn1000(accuracy: number): number {
+  return accuracy > 1 - 1e-9 ? 0 : 1000 * (1 - accuracy);
+}
+
+export function rate(value: number, wrong: Wrong): Measured {
+  return { name: `${wrong} in 1,000`, value, isShare: false, isRate: true };
+}
+
+export function per1000(value: number): string {
+  return value > 0 && value < 0.1 ? "under 0.1" : value.toFixed(1);
 }
 
 /** `targets` are those of a regression. */
-export function measured({ accuracy, balanced_accuracy: balanced = null, loss, mean_error: error }: Score, targets: string[]): Measured | null {
+export function measured({ accuracy, balanced_accuracy: balanced = null, loss, mean_error: error }: Score, targets: string[], wrong: Wrong = ""): Measured | null {
+  if (wrong !== "" && accuracy !== null) return rate(wrongIn1000(accuracy), wrong);
   if (balanced !== null) return { name: "balanced accuracy", value: balanced, isShare: true };
   if (accuracy !== null) return { name: "accuracy", value: accuracy, isShare: true };
   if (error !== null) return { name: "mean error", value: error, isShare: false };
@@ -89,14 +113,16 @@ export function measured({ accuracy, balanced_accuracy: balanced = null, loss, m
   return targets.length === 0 ? { name: "loss", value: loss, isShare: false } : { name: "RMS error", value: Math.sqrt(loss), isShare: false };
 }
 
-export function figure({ value, isShare }: Measured, targets: string[] = []): string {
+export function figure({ value, isShare, isRate = false }: Measured, targets: string[] = []): string {
+  if (isRate) return per1000(value);
   return isShare ? percent(value, 1) : number(value, 4) + (targets.length === 1 ? ` ${targets[0] ?? ""}` : "");
 }
 
 /** The figure with the name of its measure. */
-export function result(score: Score, targets: string[]): string {
-  const one = measured(score, targets);
-  return one === null ? "–" : `${one.name} ${figure(one, targets)}`;
+export function result(score: Score, targets: string[], wrong: Wrong = ""): string {
+  const one = measured(score, targets, wrong);
+  if (one === null) return "–";
+  return one.isRate === true ? `${figure(one)} ${one.name}` : `${one.name} ${figure(one, targets)}`;
 }
 
 export function number(value: number | null, digits = 3): string {
@@ -137,9 +163,17 @@ export function fileName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
+/** Such as "0 of 3,240", as false_alarms_count_text() of the coordinator; "" unless a job for faults has measured them. */
+export function falseAlarmCount({ is_of_faults: isOfFaults, false_alarms_in_1000: in1000, normal_samples: samples }: Findings): string {
+  if (!isOfFaults || in1000 === null) return "";
+  const exact = (in1000 * samples) / 1000;
+  return `${(exact < 1e-6 ? 0 : Math.max(1, Math.round(exact))).toLocaleString("en")} of ${samples.toLocaleString("en")}`;
+}
+
 /** As false_alarms_text() of the coordinator. */
-function falseAlarms(rate: number, of: Findings & Score<"adapted_">): string {
-  const figure = rate > 0 && rate < 0.1 ? "under 0.1" : rate.toFixed(1);
+function falseAlarms(in1000: number, of: Findings & Score<"adapted_">): string {
+  const [figure, counted] = [per1000(in1000 < 1e-9 ? 0 : in1000), falseAlarmCount(of)];
+  if (counted !== "") return `${counted} held-out samples of '${of.normal_class}' (${figure} in 1,000${of.adapted_accuracy === null ? "" : ", before the boards adapt the model"})`;
   const few = of.normal_samples < 1000 ? `, measured on only ${String(of.normal_samples)}` : "";
   return `${figure} in 1,000 held-out samples of '${of.normal_class}'${few}${of.adapted_accuracy === null ? "" : " (before the boards adapt the model)"}`;
 }
@@ -154,7 +188,7 @@ function weakestClass(of: Findings): string {
 export function findings(of: Findings & Score<"adapted_">): [string, string][] {
   const facts: [string, string][] = [];
   if (of.false_alarms_in_1000 !== null) facts.push(["False alarms", falseAlarms(of.false_alarms_in_1000, of)]);
-  if (of.weakest_recall !== null && !of.finds_all_classes) facts.push(["Weakest class", weakestClass(of)]);
+  if (of.weakest_recall !== null && (of.is_of_faults || !of.finds_all_classes)) facts.push(["Weakest class", weakestClass(of)]);
   if (of.new_classes.length > 0) facts.push(["New classes", `${of.new_classes.map((name) => `'${name}'`).join(", ")}, which the last good run lacked`]);
   return facts;
 }
