@@ -127,10 +127,12 @@ class Marking(FleetCase):
         table = Path(self.fleet.log("west")).with_suffix(".labels")
         write(str(table), table.read_text().replace("clog", "blockage"))
         self.assertIn("the class 'clog' of 'west' is absent", self.night(code=12))
-        [problem] = self.fleet.health()["problems"]
+        problem, alarm = self.fleet.health()["problems"]
+        self.assertEqual(alarm["problem"], "unanswered_alarms")
+        self.assertIn("'clog' on 'east'", alarm["text"])  # Nobody has marked that one.
         self.assertRegex(problem["remedy"], "^A corrected label")
         self.assertEqual(self.fleet.signet(*problem["command"].split()[1:]).returncode, 0)
-        self.assertTrue(self.fleet.health()["healthy"])
+        self.assertEqual([one["problem"] for one in self.fleet.health()["problems"]], ["unanswered_alarms"])
         table.unlink()
         self.assertIn("no fault is marked", self.night(code=8))
         self.assertFalse(self.fleet.health()["healthy"])

@@ -187,7 +187,7 @@ class Terminal(FleetCase):
         self.fleet.serve()
         for command in ["status"], ["runs"], ["runs", "1"], ["models"], ["agents"]:
             text = self.screen(120, *command)
-            self.assertRegex(text, "in 1,000" if command == ["models"] else "false alarms")
+            self.assertIn("false alarms", text)
             self.assertNotRegex(text, r"(?i)untested|trivial|100\.0+ %")
         self.assertIn("TRIVIAL", self.fleet.signet("runs").stdout)
 

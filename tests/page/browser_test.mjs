@@ -467,8 +467,8 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
   const fleet = new Fleet();
   try {
     await fleet.startCoordinator(["serve"]);
-    fleet.write("east.csv", pumpLog({ seed: 1, level: 20, isClogged: true }));
-    fleet.write("east.labels", "from,to,label\n2026-03-01 14:00,2026-03-01 14:40,clog\n");
+    fleet.write("east.csv", pumpLog({ seed: 1, level: 20, clogDay: 1 }));
+    fleet.write("east.labels", "from,to,label\n2026-03-01 14:00,2026-03-01 14:40,<b>clog\n");
     fleet.write("west.csv", pumpLog({ seed: 2, level: 30 }));
     fleet.write("pumps.toml", await fleet.signet("init", "east.csv", "--faults", "--agents", "2", "--name", "pumps"));
     for (const name of ["east", "west"]) fleet.serveAgent(name);
@@ -478,7 +478,7 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const page = pages.laptop;
     const hasNoAccuracy = async () => assert.doesNotMatch(await text(page, "main:not([hidden])"), /untested|trivial|accuracy|(?<!recall )100\.0/i);
-    await shows(pages, "faults", card("pumps"), new RegExp(`✓ training is healthy[^]*prediction service[^]*Run 2 has false alarms in ${counted} normal samples[^]*Weakest class\\s+'clog'[^]*False alarms in 1,000`));
+    await shows(pages, "faults", card("pumps"), new RegExp(`✓ training is healthy[^]*prediction service[^]*Run 2 has false alarms in ${counted} normal samples[^]*Weakest class\\s+'<b>clog'[^]*False alarms in 1,000`));
     await shows(pages, "faults", "#state.good", /^No problems with the training$/);
     await hasNoAccuracy();
     await go(pages, "Last run");
@@ -493,16 +493,20 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     await shows(pages, "faults-runs", "#comparison", new RegExp(`Result\\s+false alarms ${counted}`));
     await hasNoAccuracy();
 
-    // The name of a class is its owner's text.
-    const alarms = { left_out_percent: 12, classes: [{ name: "<b>clog</b>", days: 3, newest_age_days: 1 }] };
+    // The fault comes back on the other pump. The name of its class is the owner's text.
+    fleet.write("west.csv", pumpLog({ seed: 2, level: 30, days: 5, clogDay: 4 }));
+    const said = await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
+    assert.match(said, /left out: 20 % on 'west'[^]*needs attention: .*'<b>clog' on 'west' \(1 of the last 7 days, the newest 1 day old\)/);
+    assert.match(await (await fetch(`${fleet.address}/metrics`)).text(), /^signet_board_unanswered_alarms\{board="west",training="pumps",class="<b>clog"\} 1/m);
+    await go(pages, "Fleet");
+    await shows(pages, "alarms", card("pumps"), /needs attention[^]*'<b>clog' on 'west'[^]*sudo signet-agent label[^]*west\s+run 3[^\n]*unanswered alarms/);
     await rewrite(page, "fleet?*", ({ boards }) => {
-      for (const board of boards) Object.assign(board.models[0], board.name === "west" ? { alarms, alarms_unknown: false } : { alarms: null, alarms_unknown: true });
+      for (const board of boards) if (board.name === "east") Object.assign(board.models[0], { alarms: null, alarms_unknown: true });
     });
-    await go({ page }, "Fleet");
     await page.locator(`${card("pumps")} summary`).click();
-    await shows({ laptop: page }, "alarms", `${card("pumps")} details`, /east: It does not report its alarms[^]*west: Unanswered alarms of '<b>clog<\/b>' on 3 of the last 7 days, the newest 1 day old\. It leaves out 12 %/);
+    await shows({ laptop: page }, "alarms-notes", `${card("pumps")} details`, /west: Unanswered alarms of '<b>clog' on 1 of the last 7 days.*It leaves out 20 %[^]*east: It does not report its alarms/);
     await page.locator(`${row("pumps", "west")} a.name`).click();
-    await shows({ laptop: page }, "alarms-board", "#board-models", /'<b>clog<\/b>'[^]*sudo signet-agent label/);
+    await shows({ laptop: page }, "alarms-board", "#board-models", /'<b>clog'[^]*sudo signet-agent label/);
     await hasNoAccuracy();
     await page.unrouteAll({ behavior: "wait" });
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);

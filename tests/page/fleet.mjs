@@ -89,13 +89,14 @@ export function loadLog(seed, days) {
   return lines.join("\n") + "\n";
 }
 
-/** Three days of a pump from 2026-03-01 on. A clog lasts from 14:00 to 14:40 on the first. */
-export function pumpLog({ seed, level, isClogged = false }) {
+/** A pump from 2026-03-01 on. It is clogged from 14:00 to 14:40 on `clogDay`. A log of more days begins with the same rows. */
+export function pumpLog({ seed, level, days = 3, clogDay = 0 }) {
   const lines = ["time,flow,bar"];
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
-  for (let minute = 0; minute < 3 * 1440; minute++) {
+  for (let minute = 0; minute < days * 1440; minute++) {
     const time = new Date(Date.UTC(2026, 2, 1, 0, minute)).toISOString().slice(0, 16).replace("T", " ");
-    const change = isClogged && minute >= 840 && minute < 880 ? 8 : 0;
+    const sinceClog = minute - 1440 * (clogDay - 1) - 840;
+    const change = sinceClog >= 0 && sinceClog < 40 ? 8 : 0;
     lines.push(`${time},${(level - change + 3 * random()).toFixed(2)},${(level + change + 3 * random()).toFixed(2)}`);
   }
   return lines.join("\n") + "\n";
