@@ -107,7 +107,8 @@ CommandOptions add_doctor(CommandParser& parser, DoctorOptions& options) {
 
 CommandOptions add_label(CommandParser& parser, LabelOptions& options) {
   auto label = parser.add(
-      "label", "Mark a period of this board's log as a fault, or list the marked periods.");
+      "label",
+      "Mark a period of this board's log as a fault, or list its periods and unanswered alarms.");
   label.examples({"sudo signet-agent label '2026-03-04 14:05' '2026-03-04 14:40' clog",
                   "signet-agent label --config agent.toml"});
   label.list(

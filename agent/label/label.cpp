@@ -9,6 +9,7 @@
 #include "agent/label/marking.hpp"
 #include "agent/label/period_list.hpp"
 #include "core/base/error.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
 #include "core/platform/files/access.hpp"
 #include "core/platform/files/data_files.hpp"
@@ -54,6 +55,17 @@ Result<std::vector<BoardLog>> chosen_logs(const LabelOptions& options, const Age
   return logs;
 }
 
+/// The commands in a list of alarms must reach the same log as the typed one.
+AlarmListing listing_for(const LabelOptions& options, const AgentConfig& config,
+                         const std::string& state_folder) {
+  AlarmListing listing{models_of_board(config, state_folder),
+                       is_of_service(options) ? "sudo signet-agent label" : "signet-agent label"};
+  if (options.config_file) listing.options += " --config " + shell_word(*options.config_file);
+  if (options.data_path) listing.options += " --data " + shell_word(*options.data_path);
+  listing.names_job = !options.data_path && (options.job || !config.job_paths.empty());
+  return listing;
+}
+
 NewLine typed_line(const LabelOptions& options) {
   NewLine line{options.period.at(0), options.period.at(1), options.period.at(2)};
   const std::string group = options.group.value_or("");
@@ -91,8 +103,8 @@ ExitCode run_label(const LabelOptions& options, const std::string& service_folde
   if (!logs) return refuse(ExitCode::Configuration, logs.error());
   DataFiles files = machine_files();
   files.renamed = config->renamed;
-  return options.period.empty() ? list_periods(*std::move(logs), files)
-                                : add_period(typed_line(options), *std::move(logs), files);
+  if (!options.period.empty()) return add_period(typed_line(options), *std::move(logs), files);
+  return list_periods(*std::move(logs), listing_for(options, *config, state), files);
 }
 
 }  // namespace signet

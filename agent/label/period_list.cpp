@@ -11,8 +11,9 @@
 namespace signet {
 namespace label_detail {
 
-/// The periods of one log, as a text.
-Result<std::string> periods_text(const BoardLog& log, const DataFiles& files) {
+/// The periods and the alarms of one log, as a text.
+Result<std::string> periods_text(const BoardLog& log, const AlarmListing& listing,
+                                 const DataFiles& files) {
   const auto settings = settings_of(log, "", files);
   const auto survey = settings ? survey_periods(*settings, files) : settings.error();
   if (!survey) return with_advice_on_job(log, survey.error());
@@ -29,19 +30,23 @@ Result<std::string> periods_text(const BoardLog& log, const DataFiles& files) {
   if (text.empty())
     text = log.path + " has no periods yet; `signet-agent label FROM TO CLASS` adds one to " +
            settings->table + "\n";
-  return text + survey->periods->span_text() + "\n";
+  text += survey->periods->span_text() + "\n";
+  const auto alarms = unanswered_alarms_text(listing, log, *settings, *survey->periods, files);
+  if (!alarms) log_warning("the alarms cannot be listed: {}", alarms.error().message);
+  return alarms ? text + *alarms : text;
 }
 
 }  // namespace label_detail
 
-ExitCode list_periods(std::vector<BoardLog> logs, const DataFiles& files) {
+ExitCode list_periods(std::vector<BoardLog> logs, const AlarmListing& listing,
+                      const DataFiles& files) {
   using namespace label_detail;
   if (logs.size() > 1)
     std::erase_if(logs, [&](const BoardLog& log) { return !has_tables(log, files); });
   if (logs.empty()) return refuse(ExitCode::Configuration, only_log({}, files).error());
   ExitCode code = ExitCode::Done;
   for (const BoardLog& log : logs) {
-    const auto text = periods_text(log, files);
+    const auto text = periods_text(log, listing, files);
     // Among several logs, one may have no times because it is for another kind of job.
     const bool is_other = !text && logs.size() > 1 && log.use() != PeriodUse::Labels &&
                           text.error().cause == Cause::PeriodsWithoutTimes;

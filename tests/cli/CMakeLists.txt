@@ -24,6 +24,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   signet_add_script("cli: periods" periods_test.py $<TARGET_FILE_DIR:signet> $<TARGET_FILE:signet-agent>
     SLOW REAL_TIME TIMEOUT 600)
   signet_add_script("cli: marks" marks_test.py $<TARGET_FILE_DIR:signet> $<TARGET_FILE:signet-agent> SLOW TIMEOUT 600)
+  signet_add_script("cli: alarms" alarms_test.py $<TARGET_FILE_DIR:signet> $<TARGET_FILE:signet-agent> SLOW TIMEOUT 600)
   signet_add_script("cli: anomalies" anomalies_test.py $<TARGET_FILE_DIR:signet>
     $<TARGET_FILE:signet-agent> $<TARGET_FILE:signet-coordinator> $<TARGET_FILE:predict_file> SLOW REAL_TIME TIMEOUT 600)
 endif()

@@ -1,0 +1,90 @@
+"""The unanswered alarms that `signet-agent label` lists, and its commands that answer them.
+
+Arguments: the folder of signet, and the program signet-agent."""
+
+import datetime
+import os
+import re
+
+from periods_test import AGENT, CLOG, FAULTS, TABLE, Board, rows
+from workbench import main
+
+BURSTS = [row for length in range(1, 13) for row in range(6000 + 50 * length, 6000 + 51 * length)]
+
+
+class Alarms(Board):
+    def train(self, keys="bad_lines = 0.01", table=TABLE):
+        self.write("log.labels", table)
+        self.install_model(FAULTS.replace("LABEL", keys))
+
+    def listed(self, *options):
+        """The rows of each listed alarm."""
+        text = self.label(*options).stdout.partition("unanswered")[2]
+        return [int(count) for count in re.findall(r"(?m)^ *20\S+ \S+ +20\S+ \S+ .*? (\d+)(?: +\S+)?$", text)]
+
+    def paste(self, verb, *options):
+        command = self.label(*options).stdout.split(verb + " it:\n")[1].splitlines()[0]
+        return self.run_command(["sh", "-c", f'PATH="{os.path.dirname(AGENT)}:$PATH"; {command}']).stdout
+
+    def test_lists_the_ten_longest_and_answers_the_first(self):
+        self.assertNotIn("alarm", self.label().stdout)
+        self.train()
+        self.assertIn("the model of the job 'j' has no unanswered alarms", self.label().stdout)
+        self.write_log("log.csv", rows(1, [*CLOG, *BURSTS]))
+        self.assertIn("has 12 unanswered alarms; these are the longest", self.label().stdout)
+        self.assertEqual(self.listed(), list(range(12, 2, -1)))
+        self.assertIn("marked 12 rows as 'clog'", self.paste("confirm"))
+        self.assertIn("marked 11 rows as 'normal'", self.paste("dismiss"))
+        self.assertEqual(self.listed(), list(range(10, 0, -1)))
+        self.label("2026-03-05 04:00", "2026-03-05 11:33", "clog")  # It ends after three rows of the ninth burst.
+        self.assertEqual(self.listed(), [10, 6])
+        self.label("2026-03-05 12:00", "2026-03-05 13:00", "")
+        self.assertIn("marked 6 rows as 'normal'", self.paste("dismiss"))
+        self.assertEqual(self.listed(), [])
+
+    def test_the_commands_keep_offsets_and_odd_names(self):
+        def stamp(time):
+            return f"{time.replace(tzinfo=datetime.UTC).timestamp():.0f}"
+
+        self.write_log("log.csv", rows(1, stamp=stamp))
+        self.train(table="from,to,label\n2026-03-04 14:05Z,2026-03-04 14:40Z,it's $HOME; `x`\n")
+        self.write_log("log.csv", rows(1, [*CLOG, *BURSTS], stamp=stamp))
+        self.assertIn("marked 12 rows", self.paste("confirm"))
+        self.assertIn("2026-03-05 14:00:00Z,2026-03-05 14:11:01Z,it's $HOME; `x`\n", self.table())
+
+    def test_the_commands_name_the_group_and_the_job(self):
+        def write_pumps(faults):
+            pairs = zip(rows(1), rows(2, faults))
+            self.write_table("log.csv", ["pump", "time", "flow", "bar"],
+                             (row for one, other in pairs for row in (["a", *one], ["b=2 c", *other])))
+
+        write_pumps(())
+        self.train('group = "pump"', "from,to,label,pump\n2026-03-04 14:05,2026-03-04 14:40,clog,a\n")
+        write_pumps(BURSTS)
+        self.write_log("other.csv", rows(3))
+        self.configure('data.path = "other.csv"\ndata.paths.j = "log.csv"')
+        self.assertIn("marked 12 rows as 'normal'", self.paste("dismiss"))
+        self.assertIn("marked 11 rows as 'clog'", self.paste("confirm", "--data", "log.csv"))
+        self.assertRegex(self.table(), r",normal,b=2 c\n.*,clog,b=2 c\n$")
+        self.assertFalse((self.folder / "other.labels").exists())
+
+    def test_an_answer_does_not_overlap_a_period_inside_an_interval(self):
+        self.train('interval = "5min", resample = "yes"')
+        self.write_log("log.csv", rows(1, [*CLOG, *range(6000, 6060)]))
+        self.label("2026-03-05 03:00", "2026-03-05 04:11", "clog")
+        self.label("2026-03-05 04:49", "2026-03-05 06:00", "clog")
+        self.assertIn("marked 8 rows as 'normal'", self.paste("dismiss"))
+        self.assertIn("no unanswered alarms", self.label().stdout)
+
+    def test_a_model_that_cannot_read_the_log_is_named(self):
+        self.train()
+        self.write_table("log.csv", ["time", "flow", "bar"], rows(1))
+        model = self.folder / "model.j.safetensors"
+        model.write_bytes(model.read_bytes()[:-8])
+        done = self.label()
+        self.assertIn("1 period", done.stdout)
+        self.assertIn("model.j.safetensors", done.stderr)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,262 @@
+#!/usr/bin/python3
+"""A fault that comes back is reported and not unlearned, with real daemons.
+
+    tests/lifecycle/alarms_test.py build/dev"""
+
+import datetime
+import math
+import os
+import random
+import re
+import shlex
+import signal
+import sys
+
+from processes import wait_for
+from retrained_fleet import content, labels, write
+from retraining_test import FleetCase, main
+
+HEADER = "time,flow,bar,amps,celsius\n"
+LEVELS = {"east": (40, 20, 30), "west": (55, 30, 22), "north": (47, 26, 35)}
+EFFECTS = {"normal": (0, 0, 0), "clog": (-6, 6, 0), "flush": (-6, 6, -9), "leak": (0, -6, 5),
+           "new valve": (-20, 20, 0)}
+NEW_YEAR = datetime.datetime(2026, 1, 1)
+DAY = 1440
+
+
+class Pump:
+    """Its temperature follows the seasons. A fault varies in strength, so that a model misses some of its rows."""
+
+    def __init__(self, name, path, step_minutes=1, start=NEW_YEAR):
+        self.name, self.path, self.time = name, path, start
+        self.step, self.draw = datetime.timedelta(minutes=step_minutes), random.Random(name)
+        write(path, HEADER)
+
+    def rows(self, count, state, time):
+        lines = []
+        for _ in range(count):
+            strength = self.draw.uniform(0.6, 1.4)
+            values = [self.draw.gauss(level + strength * effect, 1)
+                      for level, effect in zip(LEVELS[self.name], EFFECTS[state])]
+            values.append(self.draw.gauss(12 - 10 * math.cos((time - NEW_YEAR).days * math.tau / 365), 1))
+            lines.append(f"{time}," + ",".join(f"{value:.2f}" for value in values) + "\n")
+            time += self.step
+        return "".join(lines)
+
+    def run(self, count, state="normal"):
+        """Returns the times of these rows, as `label` takes them."""
+        start, self.time = self.time, self.time + count * self.step
+        with open(self.path, "a", encoding="utf-8") as file:
+            file.write(self.rows(count, state, start))
+        return str(start), str(self.time)
+
+    def day(self, state="normal", minutes=150):
+        self.run(600)
+        period = self.run(minutes, state)
+        self.run(DAY - 600 - minutes)
+        return period
+
+    def rotate(self):
+        os.rename(self.path, self.path + ".1")
+        write(self.path, HEADER)
+
+
+class AlarmCase(FleetCase):
+    command = ("serve",)
+
+    def begin(self, step_minutes=1, rows=3 * DAY, settings=""):
+        """East has had one clog, which is marked."""
+        self.open()
+        self.pumps = {name: Pump(name, self.fleet.log(name), step_minutes) for name in ("east", "west")}
+        self.east, self.west = self.pumps.values()
+        self.east.run(840)
+        clog = self.east.run(60, "clog")
+        self.east.run(rows - 900)
+        self.west.run(rows)
+        os.mkdir(self.fleet.path("boards"))
+        for name, pump in self.pumps.items():
+            write(self.fleet.path("boards", name + ".csv"), content(pump.path).decode())
+            self.fleet.switch_on(name, settings)
+        done = self.fleet.signet("init", "boards", "--name", "j", "--faults")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        write(self.fleet.path("job.toml"), done.stdout)
+        self.label("east", *clog, "clog")
+
+    def night(self):
+        self.fleet.await_boards()
+        done = self.fleet.signet("start", "job.toml", "--wait")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.fleet.decisions()
+        return done.stdout + done.stderr
+
+    def on_board(self, board, *command):
+        done = self.fleet.execute("env", "STATE_DIRECTORY=" + self.fleet.path(board), *command)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def label(self, board, *period):
+        agent = self.fleet.program("signet-agent")
+        return self.on_board(board, agent, "label", "--config", board + "/agent.toml", *period)
+
+    def answer_first_alarm(self, board, verb):
+        """Pastes the command that `label` prints."""
+        words = shlex.split(self.label(board).split(verb + " it:\n")[1].splitlines()[0])
+        return self.on_board(board, self.fleet.program(words[0]), *words[1:])
+
+    def named(self, board, state, as_class, time=None):
+        """How many of 200 new rows the board's model calls `as_class`."""
+        pump = self.pumps[board]
+        write(self.fleet.path("later.csv"), HEADER + pump.rows(200, state, time or pump.time))
+        said = self.fleet.signet("predict", self.fleet.model(board), "later.csv").stdout
+        return sum(line.startswith(as_class + ",") for line in said.splitlines())
+
+    def check_knowledge(self, when):
+        for board in self.pumps:
+            self.assertGreaterEqual(self.named(board, "clog", "clog"), 170, f"{board}, {when}")
+            self.assertGreaterEqual(self.named(board, "normal", "normal"), 197, f"{board}, {when}")
+
+    def alarms(self, board):
+        """The days and the age of each class."""
+        report = self.fleet.models()[board]["alarms"]
+        return report and {one["class"]: (one["days"], one["newest_age_days"]) for one in report["classes"]}
+
+    def first_rows(self, board):
+        return content(self.fleet.path(board, "model.j.first_rows"))
+
+    def pass_day(self, **states):
+        periods = {name: pump.day(states.get(name, "normal")) for name, pump in self.pumps.items()}
+        self.said = self.night()
+        self.check_knowledge(f"on {self.east.time}")
+        return periods
+
+
+class TwoWeeks(AlarmCase):
+    def test_a_returning_fault_is_reported_and_stays_known(self):
+        self.begin(settings=f"data.keep = {9 * DAY}")
+        self.night()
+        self.assertTrue(self.fleet.health()["healthy"])
+        first_rows = self.first_rows("west")
+
+        self.pass_day(west="clog")
+        self.assertEqual((self.alarms("east"), self.alarms("west")), ({}, {"clog": (1, 0)}))
+        self.assertEqual(self.fleet.models()["west"]["alarms"]["left_out_percent"], 25)
+        self.assertRegex(self.said, r"west.*clog|clog.*west")
+        self.assertFalse(self.fleet.health()["healthy"])
+        self.assertIn("signet-agent label", self.fleet.health()["problems"][0]["remedy"])
+
+        self.fleet.agents["west"].kill()
+        self.fleet.coordinator.stop(signal.SIGKILL)
+        self.fleet.serve()
+        self.assertEqual(self.alarms("west"), {"clog": (1, 0)})
+        self.pass_day()
+        self.west.rotate()
+        self.pass_day(west="clog")
+        self.assertEqual(self.alarms("west"), {"clog": (2, 0)})
+
+        self.fleet.ask("deploy", "1", "--force")
+        self.assertEqual({model["id"] for model in self.fleet.decisions().values()}, {"1"})
+        self.assertEqual(self.alarms("west"), {"clog": (2, 0)})
+        self.pass_day()
+        self.assertEqual(self.alarms("west"), {"clog": (2, 1)})
+
+        self.pumps["north"] = Pump("north", self.fleet.log("north"), start=self.east.time - datetime.timedelta(days=1))
+        self.pumps["north"].day()
+        self.fleet.switch_on("north")
+        self.fleet.decisions()
+        self.pass_day()
+        self.pass_day(north="clog", east="flush")
+        self.assertEqual((self.alarms("north"), self.alarms("east")), ({"clog": (1, 0)}, {"clog": (1, 0)}))
+
+        self.assertIn("as 'normal'", self.answer_first_alarm("east", "dismiss"))
+        self.assertIn("as 'clog'", self.answer_first_alarm("north", "confirm"))
+        self.pass_day()
+        self.assertLessEqual(self.named("east", "flush", "clog"), 20)
+        for _ in range(7):  # data.keep drops the first rows of west
+            self.pass_day()
+        self.assertEqual([self.alarms(board) for board in self.pumps], [{}, {}, {}])
+        self.assertTrue(self.fleet.health()["healthy"])
+        self.assertEqual(self.first_rows("west"), first_rows)
+
+
+class Seasons(AlarmCase):
+    def test_summer_is_not_the_fault_that_was_marked_in_summer(self):
+        per_day = DAY // 10
+        self.begin(step_minutes=10, rows=30 * per_day)
+        self.night()
+        for _ in range(3):
+            for pump in self.pumps.values():
+                pump.run(55 * per_day)
+            self.night()
+        self.label("east", *self.east.run(60, "leak"), "leak")
+        self.west.run(60)
+        self.night()
+        self.assertEqual(self.east.time.month, 7)
+        august = datetime.datetime(2026, 8, 5)
+        for board in self.pumps:
+            self.assertLessEqual(self.named(board, "normal", "leak", august), 1, board)
+            self.assertGreaterEqual(self.named(board, "leak", "leak", august), 170, board)
+
+
+class Exceptions(AlarmCase):
+    def test_a_board_with_nothing_but_alarms_says_so_until_they_are_answered(self):
+        self.begin(settings="data.keep = 2000")
+        self.night()
+        self.east.run(2500)
+        self.west.run(2500, "new valve")
+        self.fleet.await_boards()
+        self.fleet.signet("start", "job.toml", "--wait")
+        wait_for("the report", lambda: self.alarms("west") == {"clog": (2, 0)}, 0.05)
+        self.assertIn("alarms of the model in use are unanswered", self.fleet.agents["west"].text())
+        self.assertIn("signet-agent label", self.fleet.signet("status").stdout)
+        self.assertIn("marked 2500 rows as 'normal'", self.answer_first_alarm("west", "dismiss"))
+        self.night()
+        self.assertEqual(self.alarms("west"), {})
+        self.assertGreaterEqual(self.named("west", "new valve", "normal"), 190)
+
+    def test_an_edited_job_keeps_the_first_rows(self):
+        self.begin()
+        self.night()
+        first_rows = self.first_rows("west")
+        self.east.day()
+        self.west.day("clog", 400)
+        done = self.fleet.signet("init", "boards", "--name", "j", "--faults", "--ignore", "celsius")
+        write(self.fleet.path("job.toml"), done.stdout)
+        self.night()
+        self.assertNotIn("celsius", labels(self.fleet.model("west"))["features"])
+        self.check_knowledge("after the edit")
+        self.assertEqual((self.first_rows("west"), self.alarms("west")), (first_rows, {"clog": (1, 0)}))
+
+    def test_an_open_run_ends_the_first_rows_at_its_first_renewal(self):
+        self.begin(settings="model.every_s = 1")
+        job = content(self.fleet.path("job.toml")).decode()
+        endless = re.sub(r"(?m)^((stop\.)?rounds) = .*$", r"\1 = 100000000", job)
+        write(self.fleet.path("job.toml"), endless + '\n[rate]\nhorizon = "open"\n')
+        self.fleet.await_boards()
+        self.fleet.ask("start", "job.toml")
+        path = self.fleet.path("west", "model.j.first_rows")
+        wait_for("a renewal", lambda: os.path.exists(path) and b"until_ms" in content(path), 0.05)
+        wait_for("the model", lambda: self.named("west", "clog", "clog") >= 170, 0.2)
+        self.west.day("clog")
+        wait_for("the report", lambda: self.alarms("west") == {"clog": (1, 0)}, 0.2)
+        self.assertIn("the training leaves out 25 % of the rows", self.fleet.agents["west"].text())
+
+    def test_a_simulation_from_a_boards_model_leaves_out_the_same_rows(self):
+        self.begin()
+        self.night()
+        self.east.day()
+        self.west.day("clog", 400)
+        for name, pump in self.pumps.items():
+            write(self.fleet.path("boards", name + ".csv"), content(pump.path).decode())
+        write(self.fleet.path("boards", "east.labels"), content(self.east.path[:-3] + "labels").decode())
+        job = content(self.fleet.path("job.toml")).decode()
+        start = f'[model]\nstart = "{self.fleet.model("east")}"\n'
+        write(self.fleet.path("continued.toml"), job.replace("[model]\n", start) if "[model]\n" in job else job + start)
+        self.assertNotIn("near alarms", self.fleet.signet("simulate", "job.toml", "--boards", "boards").stderr)
+        done = self.fleet.signet("simulate", "continued.toml", "--boards", "boards")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("west: 25 % of the rows are left out", done.stderr)
+        self.assertNotIn("east: 25 %", done.stderr)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
