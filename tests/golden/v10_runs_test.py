@@ -20,7 +20,7 @@ PROGRAMS = Programs(*(str(Path(argument).resolve()) for argument in sys.argv[1:]
 def alarms_of(scene: Scene) -> dict[str, list[str] | None]:
     """The classes that each board reports; None if it does not."""
     reports = {board["name"]: board["models"][0]["alarms"] for board in scene.ask("models")[0]["boards"]}
-    return {name: report and [one["class"] for one in report["classes"]] for name, report in reports.items()}
+    return {name: report and [one["name"] for one in report["classes"]] for name, report in reports.items()}
 
 
 class Fleet(GoldenTest):

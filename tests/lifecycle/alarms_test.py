@@ -118,7 +118,7 @@ class AlarmCase(FleetCase):
     def alarms(self, board):
         """The days and the age of each class."""
         report = self.fleet.models()[board]["alarms"]
-        return report and {one["class"]: (one["days"], one["newest_age_days"]) for one in report["classes"]}
+        return report and {one["name"]: (one["days"], one["newest_age_days"]) for one in report["classes"]}
 
     def first_rows(self, board):
         return content(self.fleet.path(board, "model.j.first_rows"))
