@@ -35,7 +35,7 @@ class Pump:
     def rows(self, count, state, time):
         lines = []
         for _ in range(count):
-            strength = self.draw.uniform(0.6, 1.4)
+            strength = 1 if state == "new valve" else self.draw.uniform(0.6, 1.4)
             values = [self.draw.gauss(level + strength * effect, 1)
                       for level, effect in zip(LEVELS[self.name], EFFECTS[state])]
             values.append(self.draw.gauss(12 - 10 * math.cos((time - NEW_YEAR).days * math.tau / 365), 1))
@@ -117,7 +117,7 @@ class AlarmCase(FleetCase):
 
     def alarms(self, board):
         """The days and the age of each class."""
-        report = self.fleet.models()[board]["alarms"]
+        report = self.fleet.models().get(board, {}).get("alarms")
         return report and {one["name"]: (one["days"], one["newest_age_days"]) for one in report["classes"]}
 
     def first_rows(self, board):
@@ -140,9 +140,9 @@ class TwoWeeks(AlarmCase):
         self.pass_day(west="clog")
         self.assertEqual((self.alarms("east"), self.alarms("west")), ({}, {"clog": (1, 0)}))
         self.assertEqual(self.fleet.models()["west"]["alarms"]["left_out_percent"], 25)
-        self.assertRegex(self.said, r"west.*clog|clog.*west")
+        self.assertIn("unanswered alarms: 'clog' on 'west'", self.said)
         self.assertFalse(self.fleet.health()["healthy"])
-        self.assertIn("signet-agent label", self.fleet.health()["problems"][0]["remedy"])
+        self.assertEqual(self.fleet.health()["problems"][0]["command"], "sudo signet-agent label")
 
         self.fleet.agents["west"].kill()
         self.fleet.coordinator.stop(signal.SIGKILL)
@@ -202,13 +202,14 @@ class Exceptions(AlarmCase):
         self.begin(settings="data.keep = 2000")
         self.night()
         self.east.run(2500)
-        self.west.run(2500, "new valve")
+        change, _ = self.west.run(2500, "new valve")
         self.fleet.await_boards()
         self.fleet.signet("start", "job.toml", "--wait")
         wait_for("the report", lambda: self.alarms("west") == {"clog": (2, 0)}, 0.05)
         self.assertIn("alarms of the model in use are unanswered", self.fleet.agents["west"].text())
         self.assertIn("signet-agent label", self.fleet.signet("status").stdout)
         self.assertIn("marked 2500 rows as 'normal'", self.answer_first_alarm("west", "dismiss"))
+        self.label("west", str(NEW_YEAR), change, "")  # as the guide advises after a new set point
         self.night()
         self.assertEqual(self.alarms("west"), {})
         self.assertGreaterEqual(self.named("west", "new valve", "normal"), 190)
