@@ -227,6 +227,18 @@ class Exceptions(AlarmCase):
         self.check_knowledge("after the edit")
         self.assertEqual((self.first_rows("west"), self.alarms("west")), (first_rows, {"clog": (1, 0)}))
 
+    def test_a_board_with_a_privacy_budget_reports_no_alarms(self):
+        self.begin()
+        self.night()
+        self.pass_day(west="clog")
+        self.assertEqual(self.alarms("west"), {"clog": (1, 0)})
+        self.fleet.switch_off("west")
+        with open(self.fleet.path("west", "agent.toml"), "a", encoding="utf-8") as file:
+            file.write("privacy.epsilon_max = 10\n")
+        self.fleet.switch_on("west")
+        wait_for("a report without alarms", lambda: self.alarms("west") is None, 0.05)
+        self.assertIn("alarms are not reported by 'west'", self.fleet.signet("models").stdout)
+
     def test_an_open_run_ends_the_first_rows_at_its_first_renewal(self):
         self.begin(settings="model.every_s = 1")
         job = content(self.fleet.path("job.toml")).decode()
