@@ -51,7 +51,7 @@ Result<std::vector<BoardLog>> chosen_logs(const LabelOptions& options, const Age
   const auto is_named = [&](const KnownJob& job) {
     return job.name == options.job && job.use != PeriodUse::None;
   };
-  for (BoardLog& log : logs) std::ranges::stable_partition(log.jobs, is_named);
+  for (BoardLog& log : logs) std::stable_partition(log.jobs.begin(), log.jobs.end(), is_named);
   return logs;
 }
 
