@@ -410,8 +410,7 @@ void BoardData::keep_file(const Dataset& data, const std::string& key) {
   const bool pixels = format_->supports("backbone") && !spec_.media.has_backbone();
   const bool large = (format_->supports("backbone") || format_->has_columns()) && data.in_file();
   if (path.empty() || !owns_saved_copy_ || !(pixels || large)) return;
-  // The file has no room for windows or marks.
-  if (spec_.series.windows() || takes_labels_from_periods(spec_) || !data.rows().is_whole()) return;
+  if (spec_.series.windows() || !data.rows().is_whole()) return;
   const auto file = data.in_file() ? Result(own) : new_file();
   Status kept = file ? Status() : Status(file.error());
   if (kept) {

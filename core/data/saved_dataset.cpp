@@ -18,6 +18,28 @@ struct Trailer {
   std::uint64_t record_bytes = 0, record_digest = 0, magic = kMagic;
 };
 
+/// SampleMarks, as plain lists.
+struct SavedMarks {
+  std::vector<std::uint8_t> is_marked;
+  std::vector<std::uint32_t> groups;
+  bool has_local_times = false, has_replaced_values = false;
+};
+
+SavedMarks saved_marks(const SampleMarks& marks) {
+  return {.is_marked = {marks.is_marked.begin(), marks.is_marked.end()},
+          .groups = marks.groups.unpack<std::uint32_t>(),
+          .has_local_times = marks.has_local_times,
+          .has_replaced_values = marks.has_replaced_values};
+}
+
+SampleMarks restored_marks(const SavedMarks& saved) {
+  SampleMarks marks{.is_marked = {saved.is_marked.begin(), saved.is_marked.end()},
+                    .has_local_times = saved.has_local_times,
+                    .has_replaced_values = saved.has_replaced_values};
+  for (const std::uint32_t group : saved.groups) marks.groups.push_back(group);
+  return marks;
+}
+
 /// The description of a data set, without its values.
 struct Record {
   std::string key;
@@ -28,13 +50,14 @@ struct Record {
   DataNotes notes;
   std::uint64_t stretch_ms = 0;
   std::vector<std::int64_t> times_ms = {};
+  SavedMarks marks = {};
 };
 
 /// Calls `each` with every field, both for writing and for reading.
 template <typename Fields, typename Each>
 void for_each_field(Fields& record, Each& each) {
-  auto& [key, rows, of_bytes, has_labels, targets, shape, means, notes, stretch_ms, times_ms] =
-      record;
+  auto& [key, rows, of_bytes, has_labels, targets, shape, means, notes, stretch_ms, times_ms,
+         marks] = record;
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
          series, remarks, words, traits, slow_rows] = notes;
@@ -42,6 +65,8 @@ void for_each_field(Fields& record, Each& each) {
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
   each(words), each(traits.units);  // Windows, which have an interval and slow rows, are not saved.
   each(stretch_ms), each(times_ms);
+  auto& [is_marked, groups, has_local_times, has_replaced_values] = marks;
+  each(is_marked), each(groups), each(has_local_times), each(has_replaced_values);
 }
 
 class RecordWriter {
@@ -194,6 +219,7 @@ Result<std::uint64_t> save_dataset(const Dataset& data, std::string_view key, Va
   record.means = data.column_means();
   record.stretch_ms = static_cast<std::uint64_t>(data.origins().stretch_ms);
   record.times_ms = data.origins().ms;
+  record.marks = saved_marks(data.origins().marks);
   RecordWriter writer;
   for_each_field(record, writer);
   const Trailer trailer{writer.bytes.size(), digest(ByteView(writer.bytes))};
@@ -212,8 +238,10 @@ Result<Dataset> restore_dataset(std::shared_ptr<const ValueFile> file, std::uint
     return Error{ErrorKind::Mismatch, "the saved data set was made from other data"};
   const std::vector<std::size_t> shape(record->shape.begin(), record->shape.end());
   const std::uint64_t width = element_count(shape).value_or(0);
-  if (!fits_before(*record, width, start) ||
-      (!record->times_ms.empty() && record->times_ms.size() != record->rows))
+  const auto fits = [&](const auto& list) { return list.empty() || list.size() == record->rows; };
+  const SavedMarks& marks = record->marks;
+  if (!fits_before(*record, width, start) || !fits(record->times_ms) || !fits(marks.is_marked) ||
+      marks.groups.size() != marks.is_marked.size())
     return incomplete();
 
   const auto rows = static_cast<std::size_t>(record->rows);
@@ -227,6 +255,7 @@ Result<Dataset> restore_dataset(std::shared_ptr<const ValueFile> file, std::uint
   Dataset data(shape, std::move(features), std::move(record->means), std::move(labels),
                std::move(targets), std::move(record->notes));
   data.set_origins({static_cast<std::int64_t>(record->stretch_ms), std::move(record->times_ms)});
+  data.set_marks(restored_marks(marks));
   return data;
 }
 

@@ -130,7 +130,12 @@ TEST_CASE("a service's saved copy of its data follows the table of periods", "[p
   CHECK(clogs_in(**BoardData(log.folder.path(), "", {}, 1000).load(job_of(true))) == 3);
   CHECK(fs::exists(state / "data.cache"));
   BoardData restarted(log.folder.path(), "", {}, 1000);
-  CHECK(clogs_in(**restarted.load(job_of(true))) == 3);
+  const auto restored = restarted.load(job_of(true));
+  REQUIRE(restored);
+  CHECK(clogs_in(**restored) == 3);
+  const SampleMarks& marks = (*restored)->origins().marks;
+  CHECK(std::count(marks.is_marked.begin(), marks.is_marked.end(), true) == 3);
+  CHECK(marks.groups.size() == (*restored)->size());
   log.mark(log.line(100, 104, "clog") + "\n");
   CHECK(clogs_in(**restarted.load(job_of(true))) == 4);
   ::unsetenv("STATE_DIRECTORY");
