@@ -90,7 +90,7 @@ Dataset LaterRows::without_rows_near_alarms(const Job& job, Dataset log) const {
     if (const auto alarms = find_alarms(job, *std::move(judge), log, first->until_ms)) {
       const std::vector<bool> is_left_out = samples_near_alarms(log, job.data, *first, *alarms);
       whole.left_out_percent = left_out_percent(is_left_out);
-      if (whole.left_out_percent > 0) log.leave_out(is_left_out);
+      leave_out_samples(log, job.data, is_left_out);
     } else {
       log_warning(
           "the model in use cannot find the faults in the log, so all unmarked rows count as "

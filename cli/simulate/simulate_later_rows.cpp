@@ -41,7 +41,7 @@ Result<Dataset> training_rows(const Job& job, TrainedModel model, std::int64_t u
   });
   if (!alarms) return alarms.error();
   const std::vector<bool> is_left_out = samples_near_alarms(log, job.data, {until_ms}, *alarms);
-  log.leave_out(is_left_out);
+  leave_out_samples(log, job.data, is_left_out);
   log.set_whole_log({left_out_percent(is_left_out)});
   if (auto enough = check_rows_left(log, job.data); !enough) return enough.error();
   return log;

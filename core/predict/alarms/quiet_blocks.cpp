@@ -5,11 +5,15 @@
 #include <iterator>
 #include <limits>
 #include <map>
+#include <string>
 #include <utility>
+#include <variant>
 
+#include "core/base/check.hpp"
 #include "core/base/error.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/levels.hpp"
+#include "core/input/outliers.hpp"
 #include "core/predict/alarms/fault_search.hpp"
 
 namespace signet {
@@ -65,6 +69,35 @@ void for_each_later(const Dataset& log, const DataSpec& spec, const FirstRows& f
   }
 }
 
+/// Returns the remarks on the outliers among the normal samples, which `pass` visits.
+std::vector<std::string> treat_outliers(const Dataset& log, const DataSpec& spec, FloatPass pass) {
+  const auto normal = label_named(spec.normal_class, log.notes().classes);
+  const auto is_fault = [&](std::size_t row) { return log.labels()[row] != normal; };
+  std::vector<std::string> remarks;
+  const Status done =
+      replace_outliers(spec.outliers, sparing_rows(std::move(pass), log.features_count(), is_fault),
+                       log.notes().columns, remarks);
+  SIGNET_CHECK(done, "values in memory can be read");
+  return remarks;
+}
+
+/// Tries the treatment on copies of a few rows at a time, because most logs have no outliers.
+bool has_values_to_clip(const Dataset& log, const DataSpec& spec, std::span<const float> values) {
+  constexpr std::size_t kRowsAtOnce = 4096;
+  const std::size_t most = kRowsAtOnce * log.features_count();
+  bool has_changed = false;
+  treat_outliers(log, spec, [&](const auto& visit) {
+    std::vector<float> copy;
+    for (std::size_t at = 0; at < values.size(); at += most) {
+      const auto part = values.subspan(at, std::min(most, values.size() - at));
+      copy.assign(part.begin(), part.end());
+      has_changed = visit(copy) || has_changed;
+    }
+    return Status();
+  });
+  return has_changed;
+}
+
 }  // namespace quiet_blocks_detail
 
 std::int64_t last_row_ms(const Dataset& log) {
@@ -109,6 +142,27 @@ std::vector<bool> samples_near_alarms(const Dataset& log, const DataSpec& spec,
   const bool has_quiet_block = quiet_samples >= kGroupMin;
   const bool has_first_rows = 2 * count_normal_rows(log, spec, first.until_ms) > first.normal_rows;
   return has_first_rows || has_quiet_block ? std::move(is_near_alarm) : std::move(is_in_alarm);
+}
+
+void leave_out_samples(Dataset& log, const DataSpec& spec, const std::vector<bool>& is_left_out) {
+  using namespace quiet_blocks_detail;
+  if (std::find(is_left_out.begin(), is_left_out.end(), true) == is_left_out.end()) return;
+  log.leave_out(is_left_out);
+  if (spec.series.windows() || log.in_file() || log.notes().columns.empty()) return;
+  const auto* loaded = std::get_if<std::vector<float>>(&log.features());
+  if (loaded == nullptr || !has_values_to_clip(log, spec, *loaded)) return;
+  std::vector<float> values = *loaded;
+  const auto pass = [&](const auto& visit) {
+    visit(values);
+    return Status();
+  };
+  DataNotes notes = log.notes();
+  for (std::string& remark : treat_outliers(log, spec, pass))
+    notes.remarks.push_back(std::move(remark));
+  Dataset clipped(log.sample_shape(), std::move(values), {log.labels().begin(), log.labels().end()},
+                  {}, std::move(notes));
+  clipped.set_origins(log.origins());
+  log = std::move(clipped);
 }
 
 std::uint32_t left_out_percent(const std::vector<bool>& is_left_out) {

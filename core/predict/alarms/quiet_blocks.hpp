@@ -37,6 +37,11 @@ std::uint64_t count_normal_rows(const Dataset& log, const DataSpec& spec, std::i
 std::vector<bool> samples_near_alarms(const Dataset& log, const DataSpec& spec,
                                       const FirstRows& first, std::span<const Alarm> alarms);
 
+/// Removes these samples, and applies data.outliers to the rest. The rows of an unmarked fault may
+/// have hidden an outlier, which would spoil the scale of its column. Windows, and samples in a
+/// file, keep the values that they were loaded with.
+void leave_out_samples(Dataset& log, const DataSpec& spec, const std::vector<bool>& is_left_out);
+
 /// The share of true entries, rounded up.
 std::uint32_t left_out_percent(const std::vector<bool>& is_left_out);
 

@@ -179,5 +179,22 @@ TEST_CASE("a fault that is clipped as an outlier is still an alarm", "[agent][mo
   CHECK(board.report() == AlarmReport{25, {{"clog", 1, 0}}});
 }
 
+TEST_CASE("rows that are left out hide no outlier of the others", "[agent][model]") {
+  Board board;
+  for (std::size_t i = 0; i < kDay; i += 2) board.values[i] += 1;
+  board.values[701] = -100;
+  board.train(RunId{1});
+  board.take(RunId{1});
+  const Dataset first_night = board.log();
+  REQUIRE(first_night.feature_ranges().front().low == kHealthy);
+  board.values.resize(kDay + 100, kClogged);
+  REQUIRE(board.log().feature_ranges().front().low == -100);
+  const auto rest = board.later().training_rows(board.job, board.log());
+  REQUIRE(rest);
+  CHECK((rest->features() == first_night.features()));
+  CHECK(rest->origins().ms == first_night.origins().ms);
+  CHECK(rest->notes().remarks.back().find("clipped") != std::string::npos);
+}
+
 }  // namespace later_rows_test
 }  // namespace signet::test
