@@ -103,7 +103,7 @@ table --rows 20000 --repeats 1 --no-peer --json REPORT
 predict --rows 20 --old 2000
 rounds --dimensions 10000 --seconds 0.2 --repeats 1 --peer --keys --json REPORT
 large --parameters 100000 --rounds 20 --json REPORT
-nights --megabytes 10 --sounds 40 --json REPORT
+nights --megabytes 10 --sounds 40 --days 10 --json REPORT
 page --seconds 1 --repeats 1 --starts 1 --json REPORT
 fleet --agents 20 --dimension 10000 --seconds 1 --quick --json REPORT
 QUICK
