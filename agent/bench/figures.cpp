@@ -12,12 +12,6 @@ namespace signet {
 
 namespace figures_detail {
 
-std::string with_commas(std::size_t number) {
-  std::string text = std::to_string(number);
-  for (std::size_t at = text.size(); at > 3;) text.insert(at -= 3, ",");
-  return text;
-}
-
 /// One row per dimension, with a column for each measurement.
 std::string kernel_table(const std::vector<Figure>& figures) {
   std::string head = "| parameters |", line = "|--|", rows;

@@ -1,19 +1,10 @@
 #include "coordinator/console/fault_figures.hpp"
 
-#include <cstdint>
-
 #include <fmt/format.h>
 
+#include "core/base/text.hpp"
+
 namespace signet {
-namespace fault_figures_detail {
-
-std::string with_commas(std::uint64_t number) {
-  std::string text = std::to_string(number);
-  for (std::size_t at = text.size(); at > 3;) text.insert(at -= 3, ",");
-  return text;
-}
-
-}  // namespace fault_figures_detail
 
 std::string per_1000_text(double in_1000) {
   const bool would_round_to_none = in_1000 > 0 && in_1000 < 0.1;
@@ -30,7 +21,6 @@ const char* noun_of(Measure measure) {
 }
 
 std::string false_alarms_count_text(const FalseAlarms& alarms) {
-  using fault_figures_detail::with_commas;
   return with_commas(alarms.count()) + " of " + with_commas(alarms.samples);
 }
 

@@ -42,6 +42,12 @@ std::string counted(std::uint64_t count, std::string_view noun) {
   return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
 }
 
+std::string with_commas(std::uint64_t number) {
+  std::string text = std::to_string(number);
+  for (std::size_t at = text.size(); at > 3;) text.insert(at -= 3, ",");
+  return text;
+}
+
 std::string list_text(std::span<const std::string> items, std::size_t shown, std::uint64_t count) {
   shown = std::min(shown, items.size());
   count = std::max<std::uint64_t>(count, items.size());

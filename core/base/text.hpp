@@ -28,6 +28,9 @@ std::string quoted_text(std::string_view text);
 /// Such as "1 agent" or "3 agents".
 std::string counted(std::uint64_t count, std::string_view noun);
 
+/// Such as "1,000,000", in every locale.
+std::string with_commas(std::uint64_t number);
+
 /// Such as "a, b, c and 4 more", with at most `shown` items. If `items` are only the first ones of
 /// a list, `count` is its length.
 std::string list_text(std::span<const std::string> items, std::size_t shown,

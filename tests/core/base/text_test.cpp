@@ -27,6 +27,13 @@ TEST_CASE("only a count of one has the singular", "[core][base]") {
   CHECK(counted(21, "more vote") == "21 more votes");
 }
 
+TEST_CASE("a long number has a comma before each group of three digits", "[core][base]") {
+  CHECK(with_commas(0) == "0");
+  CHECK(with_commas(999) == "999");
+  CHECK(with_commas(3240) == "3,240");
+  CHECK(with_commas(100'000'000) == "100,000,000");
+}
+
 TEST_CASE("a list counts the items that it does not show", "[core][base]") {
   const std::vector<std::string> items{"a", "b", "c"};
   CHECK(list_text(items, 3) == "a, b, c");
