@@ -56,6 +56,15 @@ Fields fields_of_page(std::istream& page) {
   return fields;
 }
 
+/// Any other field needs a row on the page, so that a new one cannot leave a board unnoticed.
+bool is_only_sent_to_boards(const std::string& field) {
+  const Fields tables{"EnrolAnswer", "Welcome",     "Refuse",     "Update",    "SnapshotChunk",
+                      "FileChunk",   "ModelOffers", "ModelOffer", "ModelChunk"};
+  const Fields fields{"Goodbye.best", "Heartbeat.vote_received", "Tensors.buffers_round",
+                      "Tensors.matching"};
+  return fields.contains(field) || tables.contains(field.substr(0, field.find('.')));
+}
+
 TEST_CASE("the fields of a schema are found in any layout", "[tidy]") {
   std::istringstream schema(
       "table A { one: int; // no: field;\n two : [float] (id: 1); body:int; }\n"
@@ -63,7 +72,7 @@ TEST_CASE("the fields of a schema are found in any layout", "[tidy]") {
   CHECK(fields_of_schema(schema) == Fields{"A.one", "A.two", "A.body", "B.x_1", "R.more"});
 }
 
-TEST_CASE("the page on security lists exactly the fields of the schemas", "[tidy]") {
+TEST_CASE("the page on security lists exactly the fields that boards send", "[tidy]") {
   const std::filesystem::path root(test::kSourceFolder);
   std::ifstream page(root / "docs/security.md");
   Fields listed = fields_of_page(page), unlisted;
@@ -72,7 +81,7 @@ TEST_CASE("the page on security lists exactly the fields of the schemas", "[tidy
     if (entry.path().extension() != ".fbs") continue;
     std::ifstream schema(entry.path());
     for (const std::string& field : fields_of_schema(schema))
-      if (listed.erase(field) == 0) unlisted.insert(field);
+      if (!is_only_sent_to_boards(field) && listed.erase(field) == 0) unlisted.insert(field);
   }
   CHECK(unlisted == Fields{});
   CHECK(listed == Fields{});
