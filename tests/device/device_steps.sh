@@ -98,10 +98,23 @@ memory_peak() { # UNIT -> "31 MB"
   inside awk '/^VmHWM:/ { printf "%.0f MB", $2 * 1024 / 1e6 }' "/proc/$(property "$1" MainPID)/status"
 }
 
+# A run without an end, whose test data are named in the service's configuration.
+start_digits_job() {
+  local share=${device_archive:+/opt/signet/share}
+  inside bash -euo pipefail -c "cd ~
+    install -D -m 644 test.csv /var/lib/signet-coordinator/data/test.csv
+    install -m 644 ${share:-/usr/share}/signet-coordinator/jobs/digits-boards.toml /etc/signet/job.toml
+    echo 'data.path = \"/var/lib/signet-coordinator/data\"' >>/etc/signet/coordinator.toml
+    systemctl restart signet-serve
+    signet start /etc/signet/job.toml" >/dev/null
+}
+
 step_install() { # [TREE]
   begin_step "install${1:+ $device_from}, configure, start (the guide's commands)"
   if (($# == 0)); then run_guide source; fi
   run_guide coordinator "$@"
+  # The guides of earlier versions start that job themselves.
+  if [[ ! -e $device_disk/etc/signet/job.toml ]]; then expect "the job does not start" start_digits_job; fi
   if is_active signet-coordinator; then coordinator_unit=signet-coordinator; fi
   expect "the coordinator's service is not active" is_active "$coordinator_unit"
   expect_soon "it does not say what it waits for" 10 status_says "$coordinator_unit" 'waiting for agents'
