@@ -4,6 +4,7 @@ signet_add_tests(paper SOURCES algorithm_1_test.cpp algorithm_2_test.cpp equatio
 
 # The studies of ./dev paper.
 signet_add_script("paper: the studies run what they should, once" studies_test.py SLOW)
+signet_add_script("paper: the recall in a fleet counts rows and episodes of other boards' faults" fleet_scores_test.py)
 if(NOT CMAKE_CROSSCOMPILING)
   # Sanitizers make minutes of its training, and have seen the same code in other tests.
   signet_add_script("paper: each study shows on small data what it is there to show"

@@ -16,14 +16,14 @@ import numpy as np
 import fleet_nights
 import output
 from fleet_nights import LABEL, NORMAL, OWNERS
+from fleet_scores import Answers, Figures, Share, after_waiting, score, share_of_episodes, share_of_rows
 from shuttle import Table, command
 from study import add_seeds, seeds_of
 
-ROWS_MIN = 3  # of a fault on a board, for a recall
 PLAIN, FAULTS = "Signet, plain classifier", "Signet, --faults"
 FOREST, LEVELLED_FOREST = "pooled forest", "pooled forest, same levels"
-Answers = dict[str, np.ndarray]  # for the test rows of each board
-Figures = tuple[float, float]  # recall, and false alarms in 1,000
+WAITS = {"--faults, episodes at the first row": 1, "--faults, episodes after two rows": 2,
+         "--faults, episodes after five rows": 5}
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -107,21 +107,14 @@ class Fleet:
             pandas.concat(rows[LABEL] for rows in labelled.values()))
         return {board: forest.predict(inputs(board, rows)) for board, rows in self.test.items()}
 
-    def judge(self, answers: Answers) -> Figures:
-        """`answers` are those of the last test rows. The recall is a mean over the boards that never had a fault, and
-        then over the faults."""
+    def judge(self, answers: Answers, share: Share = share_of_rows) -> Figures:
+        """`answers` are those of the last test rows."""
         truth = {board: test[LABEL].to_numpy()[len(test) - len(answers[board]):] for board, test in self.test.items()}
         taught = {board: set(rows[LABEL].dropna()) for board, rows in self.training.items()}
-        recalls = []
-        for fault in sorted(set().union(*taught.values()) - {NORMAL}):
-            rows = {board: labels == fault for board, labels in truth.items()}
-            learners = [board for board in rows if fault not in taught[board] and rows[board].sum() >= ROWS_MIN]
-            if learners:
-                recalls.append(np.mean([np.mean(answers[board][rows[board]] == fault) for board in learners]))
-        if not recalls:
+        figures = score(truth, taught, answers, share)
+        if figures is None:
             output.fail(f"{self.folder}: no test rows have a fault that only other boards have had")
-        normal = [answers[board][labels == NORMAL] for board, labels in truth.items()]
-        return float(np.mean(recalls)), float(np.mean([1000 * np.mean(said != NORMAL) for said in normal if len(said)]))
+        return figures
 
     def measure(self, window: str | None, seed: int) -> dict[str, Figures]:
         options = ["--window", window] if window else []
@@ -130,7 +123,11 @@ class Fleet:
         if not window:
             answers[FOREST] = self.by_forest(cards, False, seed)
             answers[LEVELLED_FOREST] = self.by_forest(cards, True, seed)
-        return {method: self.judge(said) for method, said in answers.items()}
+        figures = {method: self.judge(said) for method, said in answers.items()}
+        for name, rows in WAITS.items():
+            alerts = {board: after_waiting(said, rows) for board, said in answers[FAULTS].items()}
+            figures[name] = self.judge(alerts, share_of_episodes)
+        return figures
 
     def play(self, owners: list[str], nights: int, seed: int) -> dict[str, Figures]:
         figures: dict[str, Figures] = {}
@@ -174,7 +171,8 @@ def run(options: argparse.Namespace) -> tuple[str, dict[str, Any], list[str]]:
             figures.setdefault(method, {})[name] = np.mean([result[method] for result in results], axis=0).tolist()
     for fleets in figures.values():
         fleets["mean"] = np.mean(list(fleets.values()), axis=0).tolist()
-    text = "The other boards' recall / false alarms in 1,000 normal rows\n\n" + output.table(
+    title = "The other boards' recall, of rows unless it is of episodes / false alarms in 1,000 normal rows\n\n"
+    text = title + output.table(
         ["method", *next(iter(figures.values()))],
         [[method, *(f"{recall:.2f} / {alarms:.1f}" for recall, alarms in fleets.values())]
          for method, fleets in figures.items()])
