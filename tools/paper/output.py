@@ -5,6 +5,7 @@ import os
 import re
 import statistics
 import sys
+from typing import NoReturn
 
 
 def table(header, rows):
@@ -50,7 +51,7 @@ def mean(values):
     return sum(there) / len(there) if there else None
 
 
-def fail(text):
+def fail(text: str) -> NoReturn:
     """Ends the program with a sentence."""
     sys.exit(f"./dev paper: {text}")
 
