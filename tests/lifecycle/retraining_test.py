@@ -535,8 +535,10 @@ class Retraining(FleetCase):
         self.open("a")
         self.add("slow", text=rows(1500, 1, classes=4))
         self.train()
+        starts = self.fleet.agents["slow"].starts
+        wait_for("the agent's next process, as the first one ends with its run", lambda: len(starts) == 2)
         self.fleet.await_boards()
-        slow = self.fleet.agents["slow"].starts[-1]
+        slow = starts[-1]
         slow.freeze()
         self.fleet.coordinator.stop()
         self.fleet.serve(waits=False)
