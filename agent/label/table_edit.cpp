@@ -1,6 +1,7 @@
 #include "agent/label/table_edit.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <utility>
@@ -43,7 +44,7 @@ Result<std::string> with_line(const PeriodTable& table, const NewLine& line) {
 }
 
 /// Lines count from 1, and end as CsvReader sees it.
-std::size_t start_of_line(const std::string& text, std::size_t line) {
+std::size_t start_of_line(const std::string& text, std::uint64_t line) {
   std::size_t at = 0;
   for (; line > 1 && at < text.size(); --line) {
     at = std::min(text.find_first_of("\r\n", at), text.size() - 1);
@@ -61,7 +62,7 @@ std::size_t end_of_cell(const std::string& text, std::size_t at, char separator)
   return std::min(text.find_first_of(std::string{separator, '\r', '\n'}, at), text.size());
 }
 
-void replace_end(const PeriodTable& table, std::size_t line, const std::string& to,
+void replace_end(const PeriodTable& table, std::uint64_t line, const std::string& to,
                  std::string& text) {
   std::size_t at = start_of_line(text, line);
   for (auto column = table.columns.begin(); *column != "to"; ++column)
