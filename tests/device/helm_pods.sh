@@ -137,7 +137,8 @@ start_pod() { # PLACE
 }
 
 log_says() { sleep 0.5 && in_cluster podman logs "$1" 2>&1 | grep -E "$2" >/dev/null; } # CONTAINER PATTERN
-signal_agent() { in_cluster podman exec "$1-agent" sh -c "kill -$2 \$(busybox pidof signet-agent)"; } # NODE SIGNAL
+# The agent is the first process of its container, which ignores a STOP that is sent from inside.
+signal_agent() { kill "-$2" "$(in_cluster podman inspect -f '{{.State.Pid}}' "$1-agent")"; } # NODE SIGNAL
 
 no_process_of_root() {
   local place
