@@ -222,7 +222,7 @@ step_chart_runs() {
     check "run $name does not end" eventually 90 status_is '.state == "done"'
   done
   check "the coordinator is not alive after a run" probe coordinator livenessProbe
-  check "an agent's container was restarted" [ "$(in_cluster podman inspect -f '{{.RestartCount}}' node-a-agent)" = 0 ]
+  check "an agent's container has ended" [ "$(in_cluster podman inspect -f '{{.State.Running}}' node-a-agent)" = true ]
   check "the ledger is lost" test -e "$(node_state node-a)/privacy.ledger"
   check "an invalid setting is not installed" in_cluster helm upgrade signet "$image_work/next.tgz" --reuse-values \
     --set agent.config.training.batsh=1

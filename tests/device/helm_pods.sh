@@ -92,12 +92,13 @@ make_volumes() { # PLACE
 }
 
 # Podman 4.3 lacks spec.nodeName, and runs probes only under systemd. The annotation keeps the init container and its log.
+# Unlike the kubelet, Podman would restart that container endlessly under the policy Always.
 pod_for_podman() { # PLACE
   jq --arg name "$(podman_pod "$1")" --arg place "$1" --arg folder "$image_work/$1" --arg ip $pod_network.200 '
     def container: del(.livenessProbe, .ports, .resources) |
       .env |= map(if .valueFrom.fieldRef.fieldPath == "spec.nodeName" then {name, value: $place} else . end);
     {apiVersion, kind, metadata: {$name, annotations: {"io.podman.annotations.init.container.type": "always"}},
-    spec: (.spec | .hostAliases = [{$ip, hostnames: ["signet-coordinator"]}] |
+    spec: (.spec | .restartPolicy = "Never" | .hostAliases = [{$ip, hostnames: ["signet-coordinator"]}] |
       .volumes |= map({name, hostPath: {path: ($folder + (.hostPath.path // "/" + .name))}}) |
       .containers |= map(container) | .initContainers |= (. // [] | map(container)))}' "$image_work/$1.json"
 }
