@@ -8,7 +8,8 @@
 # It takes the machine's own servers of Debian. A machine without any, such as Ubuntu, needs debian-archive-keyring for
 # the default ones. Nothing outside DIR is changed.
 #
-# A second run finds its packages installed and does nothing.
+# A second run finds its packages installed and does nothing. It replaces a system that lacks their copyright files, from
+# which Signet's packages take their notices.
 set -eu
 umask 022
 
@@ -32,7 +33,7 @@ has_all() { # PACKAGE...
   done
 }
 
-if has_all systemd dbus "$@"; then
+if [ -e "$dir/usr/share/doc/dpkg/copyright" ] && has_all systemd dbus "$@"; then
   echo "mkrootfs: $arch: $dir is up to date"
   exit 0
 fi
@@ -50,8 +51,7 @@ IFS='
 set -- $list
 # Nothing in a container that is thrown away must survive a power cut of this machine.
 mmdebstrap --architectures="$arch" --variant=minbase --include="${packages%,}" \
-  --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/doc/*' \
-  --dpkgopt='path-exclude=/usr/share/locale/*' --aptopt='APT::Install-Recommends "false"' \
+  --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/locale/*' --aptopt='APT::Install-Recommends "false"' \
   "$suite" "$fresh" "$@"
 rm -rf "$dir"
 mv "$fresh" "$dir"

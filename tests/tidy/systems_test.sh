@@ -70,7 +70,7 @@ expect_lines "$said" 'install here .*g\+\+-aarch64' 'sysroot arm64' 'build arm64
 [[ $said != *bookworm* ]] || fail "Debian 12 builds in another Debian 12: $said"
 
 # Only the installation runs as root, and the repository is signed outside, where the user's keys are.
-for other in 'debian trixie 2.41' 'ubuntu noble 2.39' 'ubuntu jammy 2.35' 'raspbian bookworm 2.36'; do
+for other in 'debian trixie 2.41' 'ubuntu noble 2.39' 'raspbian bookworm 2.36'; do
   read -ra words <<<"$other"
   use_system "${words[@]}"
   said=$(run_cross armhf --no-tests --repository packages)
@@ -84,6 +84,13 @@ expect_refusal 'armv6 has one archive' run_cross armv6 --agent-only
 expect_refusal 'a repository has all packages' run_cross arm64 --agent-only --repository packages
 expect_lines "$(run_cross amd64 -- -R vote)" ' ./dev cross amd64 -- -R vote$'
 
+# A Debian 12 that exists is kept, unless it lacks the copyright files from which packages take their notices.
+mkdir -p "$bookworm_rootfs/usr/share/doc/dpkg"
+expect_lines "$(run_cross amd64 --no-tests)" 'as root .*mkrootfs.sh amd64 ' ' ./dev cross amd64 --no-tests --$'
+touch "$bookworm_rootfs/usr/share/doc/dpkg/copyright"
+[[ $(run_cross amd64 --no-tests) != *mkrootfs.sh* ]] || fail "a complete Debian 12 is made again"
+rm -r "$bookworm_rootfs"
+
 # Ubuntu 26.04 has no qemu-user-static, so only the Debian 12 may install it.
 use_system ubuntu resolute 2.43
 uname() { say x86_64; }
@@ -96,7 +103,7 @@ done
 use_system ubuntu noble 2.39
 expect_lines "$(run_build release)" 'install here .* libjpeg-dev ' 'build release'
 use_system ubuntu jammy 2.35
-expect_refusal 'ubuntu jammy is too old .* Ubuntu 24.04' run_build release
+expect_refusal 'ubuntu jammy is too old .* Ubuntu 24.04 .* Containerfile' run_build release
 use_system fedora 42 2.41
 expect_refusal 'fedora 42 is not Debian.*SIGNET_PACKAGES=skip: g\+\+ cmake' run_build release
 expect_refusal 'this is fedora 42' run_cross arm64

@@ -39,6 +39,9 @@ enter_bookworm() { # USER:GROUP COMMAND...
   as_root "$root/tools/enter-rootfs.sh" "$bookworm_rootfs" "$1" "${folders[@]}" -- "${variables[@]}" "${@:2}"
 }
 
+# Signet's packages quote the copyright files of the libraries that they contain.
+bookworm_has_notices() { [[ -e $bookworm_rootfs/usr/share/doc/dpkg/copyright ]]; }
+
 make_bookworm() {
   local variables
   need_packages bookworm
@@ -64,7 +67,7 @@ need_packages_on_bookworm() { # GROUP...
   fi
   require_packaging_system
   require_sudo "packages are built in a Debian 12 in build/rootfs-bookworm, and only root can enter it"
-  [[ -d $bookworm_rootfs ]] || make_bookworm
+  bookworm_has_notices || make_bookworm
   mapfile -t packages < <(packages_of "$@" | sort -u)
   mapfile -t missing < <(DPKG_ADMINDIR=$bookworm_rootfs/var/lib/dpkg missing_of "${packages[@]}")
   ((${#missing[@]} > 0)) || return 0

@@ -192,7 +192,7 @@ require_recent_system() {
   library=$(getconf GNU_LIBC_VERSION)
   dpkg --compare-versions "${library#glibc }" ge 2.36 ||
     fail "$(system_field PRETTY_NAME) is too old to build Signet, which needs Debian 12, Ubuntu 24.04 or later." \
-      "'./dev cross amd64 --no-tests' makes packages in a Debian 12 of its own: see docs/building.md, Supported systems."
+      "The Containerfile builds packages on any system: see docs/building.md, Building for boards in a container."
 }
 
 # Asks for the password now, because quietly() would hide the question.
