@@ -259,6 +259,19 @@ Findings check_test_names(const SourceFile& file) {
   return findings;
 }
 
+Findings check_matchers(const SourceFile& file) {
+  static const std::regex matcher(
+      R"re(\b(CHECK|REQUIRE)_THAT\b|\bCatch::(Matchers|Contains|Equals|\w+sWith)\b)re");
+  Findings findings;
+  if (!is_cpp(file.path) || !starts_with(file.path, "tests")) return findings;
+  const std::string code = code_only(file.text);
+  for (auto hit = std::sregex_iterator(code.begin(), code.end(), matcher);
+       hit != std::sregex_iterator(); ++hit)
+    findings.push_back({file.path, line_at(code, static_cast<std::size_t>(hit->position())),
+                        "uses a matcher, which only one version of Catch2 may have; use CHECK"});
+  return findings;
+}
+
 Findings check_tests_are_built(const std::vector<SourceFile>& tree) {
   Findings findings;
   for (const auto& file : tree)
@@ -275,7 +288,7 @@ Findings check_tree(const std::vector<SourceFile>& tree) {
   for (const auto& file : tree)
     for (const auto rule :
          {check_arrows, check_libraries, check_purity, check_time_of_day, check_message_searches,
-          check_pragma_once, check_machine_paths, check_test_names}) {
+          check_pragma_once, check_machine_paths, check_test_names, check_matchers}) {
       const Findings more = rule(file);
       findings.insert(findings.end(), more.begin(), more.end());
     }

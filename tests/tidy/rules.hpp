@@ -46,6 +46,9 @@ Findings check_machine_paths(const SourceFile& file);
 /// A test's name is a sentence: three words at least.
 Findings check_test_names(const SourceFile& file);
 
+/// Tests use no matchers, whose names differ between the versions 2 and 3 of Catch2.
+Findings check_matchers(const SourceFile& file);
+
 /// Every .cpp under tests/ is named in a CMakeLists.txt of its folder or of one above it; in a
 /// comment does not count. `tree` is all files.
 Findings check_tests_are_built(const std::vector<SourceFile>& tree);

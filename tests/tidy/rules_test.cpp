@@ -204,6 +204,16 @@ TEST_CASE("a pure module may speak of time without reading it", "[tidy]") {
   CHECK(count("tests/core/vote/a_test.cpp", "#include <thread>\n") == 0);
 }
 
+TEST_CASE("a matcher of Catch2 is refused", "[tidy]") {
+  const auto count = [](const std::string& text) {
+    return bite(check_matchers, "tests/core/vote/vote_test.cpp", text).size();
+  };
+  CHECK(count("REQUIRE_THAT(text, has_word);\n") == 1);
+  CHECK(count("CHECK_THROWS_WITH(f(), Catch::Contains(word));\n") == 1);
+  CHECK(count("using Catch::Matchers::StartsWith;\n") == 1);
+  CHECK(count("CHECK_THROWS_WITH(f(), word); using Catch::Approx;  // no CHECK_THAT\n") == 0);
+}
+
 TEST_CASE("the time of day is read by the doctor and the board's hours alone", "[tidy]") {
   const auto count = [](const char* path, const std::string& text) {
     return bite(check_time_of_day, path, text).size();

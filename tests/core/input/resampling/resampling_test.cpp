@@ -290,11 +290,10 @@ TEST_CASE("a long data.gap_s alone lets windows span the time in which a state i
   for (const auto& reading : after) text += line_of(reading, "a,x");
   DataSpec spec = forecast(1800);
   spec.series.gap_s = 7 * kDay;
-  CHECK_THAT(parse_csv(spec, view_bytes(text), "t")->notes().series,
-             Catch::Contains("from 1 series"));
+  const auto note = [&] { return parse_csv(spec, view_bytes(text), "t")->notes().series; };
+  CHECK(note().find("from 1 series") != std::string::npos);
   spec.table.resampling = Resampling::States;
-  CHECK_THAT(parse_csv(spec, view_bytes(text), "t")->notes().series,
-             Catch::Contains("from 2 series"));
+  CHECK(note().find("from 2 series") != std::string::npos);
 }
 
 TEST_CASE("an interval that would make millions of rows is refused", "[resampling][slow]") {
