@@ -1,19 +1,26 @@
 // write_golden FOLDER: writes the messages of a release. See README.md here.
 #include <cstdio>
 #include <string>
+#include <vector>
 
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v8.hpp"
+#include "tests/golden/v11.hpp"
 
 namespace signet::test {
 
 namespace {
 
 Status write_all(const std::string& folder) {
-  return write_file_atomically(folder + "/model-report.frames",
-                               packed({encode_model_message(v8::report())}));
+  Status written;
+  const auto write = [&](const std::string& name, const std::vector<Bytes>& frames) {
+    if (written) written = write_file_atomically(folder + "/" + name + ".frames", packed(frames));
+  };
+  write("hello", encode(v11::hello()));
+  for (const auto& [name, message] : v11::model_messages())
+    write(name, {encode_model_message(message)});
+  return written;
 }
 
 }  // namespace
