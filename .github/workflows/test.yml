@@ -51,7 +51,8 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: debian:bookworm
-      options: --init  # Tests wait for orphaned processes to disappear.
+      # Tests wait for orphaned processes to disappear. The group release mounts a Debian 13 of its own.
+      options: --init ${{ matrix.group == 'release' && '--privileged' || '' }}
     timeout-minutes: 180
     steps:
       # Without git, the checkout would have no history.

@@ -35,6 +35,7 @@ export PATH=$folder/bin:$PATH
 mkdir "$folder/bin"
 printf '#!/bin/sh\nexit 1\n' >"$folder/bin/ninja"
 printf '#!/bin/sh\n' | tee "$folder"/bin/{cmake,renice} >"$folder/bin/ctest"
+printf '#!/bin/sh\nexec "$@"\n' >"$folder/bin/sudo"
 chmod +x "$folder"/bin/*
 
 fail() {
@@ -73,7 +74,7 @@ declare -A steps=(
   [mutants]='sim --mutants'
   [boards]='mca --check,bench --preset dev gradients --only-memory --memory-max 52,bench arm armhf armv6 --check,neon armhf'
   [nights]='nights'
-  [release]='build release,build dev test_system,check32')
+  [release]='build release,build dev test_system,check32,laptop-test')
 asked() { [[ $(sort "$folder/asked") == "$(tr , '\n' <<<"$1" | sort)" ]] || fail "the steps were: $(<"$folder/asked")"; }
 jobs=$(sed -n 's/^ *group: \[\(.*\)\]$/\1/p' "$here/../../.github/workflows/test.yml" | tr -d ,)
 run 2 no-such-revision
