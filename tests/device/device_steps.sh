@@ -40,6 +40,7 @@ is_active() { state_is "$1" active; }
 state_is() { [[ $(property "$1" ActiveState) == "$2" ]]; }                 # UNIT STATE
 status_says() { property "$1" StatusText | grep -E "$2" >/dev/null; }      # UNIT PATTERN
 restarted_since() { [[ $(property "$1" MainPID) != "$2" && $(property "$1" MainPID) != 0 ]] && is_active "$1"; }
+has_restarted() { (($(property "$1" NRestarts) > 0)); }                    # UNIT
 journal_says() { inside journalctl -u "$1" --no-pager | grep -E "$2" >/dev/null; } # UNIT PATTERN
 
 # The coordinator's current round. Agents may differ.
@@ -153,6 +154,22 @@ step_doctor() {
   inside chmod 600 $agent_data/train.csv
   inside signet-agent doctor >"$device_work/doctor.log" 2>&1 && device_fail "data that the service may not read are fine"
   inside chmod 644 $agent_data/train.csv
+  end_step
+}
+
+# systemd never calls such a service failed, because the unit restarts it without a limit.
+step_crash_loop() {
+  local drop_in=$device_disk/etc/systemd/system/signet-agent.service.d/missing.conf
+  begin_step "signet-agent doctor reports a service that dies at each start"
+  printf '[Service]\nExecStartPre=/bin/false\n' >"$drop_in"
+  inside systemctl daemon-reload
+  inside systemctl restart signet-agent 2>/dev/null || true
+  expect_soon "the service is not restarted" 30 has_restarted signet-agent
+  expect_refusal "a crash loop" 'journalctl -u signet-agent' signet-agent doctor
+  rm "$drop_in"
+  inside systemctl daemon-reload
+  inside systemctl restart signet-agent
+  expect_votes "after a crash loop"
   end_step
 }
 
@@ -340,6 +357,7 @@ test_device() {
   step_install
   step_vote
   step_doctor
+  step_crash_loop
   step_reload
   step_metered
   step_signal "kill -9" KILL 30

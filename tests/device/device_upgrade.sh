@@ -63,8 +63,8 @@ stop_serving() {
   device_server=
 }
 
-# The same package with a later version, and another default configuration. Not compressed, which is quicker.
-make_next_version() { # NAME SUFFIX FOLDER_OR_FILE [ARCHITECTURE]
+# The same package with another version and default configuration. Not compressed, which is quicker.
+make_other_version() { # NAME VERSION FOLDER_OR_FILE [ARCHITECTURE]
   local unpacked=$device_work/next/$1
   if [[ ! -d $unpacked ]]; then
     mkdir -p "$device_work/next"
@@ -72,9 +72,13 @@ make_next_version() { # NAME SUFFIX FOLDER_OR_FILE [ARCHITECTURE]
     cp "$unpacked/DEBIAN/control" "$unpacked.control"
     printf '# A comment of the next version.\n' >>"$unpacked/usr/share/$1/${1#signet-}.toml"
   fi
-  sed "s/^Version: .*/&+$2/; s/^Architecture: .*/Architecture: ${4:-$device_arch}/" "$unpacked.control" \
+  sed "s/^Version: .*/Version: $2/; s/^Architecture: .*/Architecture: ${4:-$device_arch}/" "$unpacked.control" \
     >"$unpacked/DEBIAN/control"
   dpkg-deb -Znone -b --root-owner-group "$unpacked" "$3" >/dev/null
+}
+
+make_next_version() { # NAME SUFFIX FOLDER_OR_FILE [ARCHITECTURE]
+  make_other_version "$1" "$(dpkg-deb -f "$(package_file "$device_arch" "$1")" Version)+$2" "${@:3}"
 }
 
 installed_version() { inside dpkg-query -W -f '${Version}' "$1"; } # PACKAGE
