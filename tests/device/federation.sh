@@ -30,6 +30,12 @@ federation_training_job() { # AGENTS
     "$root/jobs/digits-boards.toml"
 }
 
+# Agents and coordinator must compute the same rotation, or the coordinator takes the votes for damaged.
+federation_rotated_job() { # AGENTS
+  federation_training_job "$1" | sed -e '/^horizon = /d' -e '/^momentum = /d' -e 's/^rounds = .*/rounds = 40/'
+  printf '\n[vote]\nfeedback = "rotated"\n'
+}
+
 # A program of ARCH, as this machine runs it.
 command_of() { # ARCH PROGRAM -> words, one a line
   emulator_of "$1"
@@ -83,9 +89,18 @@ check_memory() { # FOLDER
   ((most < armv6_kilobytes_max)) || fail "the ARMv6 agent needs more than $armv6_kilobytes_max kB"
 }
 
+check_rotated_votes() { # FOLDER
+  local accuracy
+  if grep 'they were damaged' "$1/coordinator.log"; then fail "the rotations in ${1#"$root"/} differ"; fi
+  accuracy=$(sed -n 's/^ *"test_accuracy": \([0-9.]*\).*/\1/p' "$1/run.json")
+  say "  no vote was damaged, and the test accuracy is $accuracy"
+  awk -v accuracy="$accuracy" 'BEGIN { exit !(accuracy >= 0.93) }' || fail "rotated votes must reach 0.93 on the digits"
+}
+
 # One federation to its end; its digest goes to the file of that name in its folder.
 federate() { # JOB COORDINATOR AGENT...
-  local job=$1 agents=$(($# - 2)) folder started number=0 arch port pid code=0
+  local job=$1 agents=$(($# - 2)) folder started number=0 arch port pid code=0 test_data=()
+  [[ $job != rotated ]] || test_data=(--data "$root/build/digits")
   folder=$(federation_folder_of "$@")
   port=$(choose_port)
   rm -rf "$folder"
@@ -94,7 +109,7 @@ federate() { # JOB COORDINATOR AGENT...
   started=$(now_ms)
   trap end_federation EXIT
   start_program "$folder/coordinator.log" "$2" coordinator/signet-coordinator run "$folder/job.toml" \
-    --listen "tcp://127.0.0.1:$port" --state "$folder/run.signet" --json "$folder/run.json" --progress none
+    --listen "tcp://127.0.0.1:$port" --state "$folder/run.signet" --json "$folder/run.json" --progress none "${test_data[@]}"
   for arch in "${@:3}"; do
     start_agent "$job" "$folder" "$number" "$arch" "$port" $agents
     if [[ $job == training && $arch == armv6 ]]; then watch_memory "${federation_pids[-1]}" >>"$folder/memory" & fi
@@ -113,6 +128,7 @@ federate() { # JOB COORDINATOR AGENT...
   figure "$folder/run.json" digest >"$folder/digest"
   printf '  %-9s coordinator %-6s agents %s: digest %s, replicas equal, %s\n' "$1" "$2" "${*:3}" \
     "$(<"$folder/digest")" "$(seconds_since "$started")"
+  if [[ $job == rotated ]]; then check_rotated_votes "$folder"; fi
   if [[ $job == training && " ${*:3} " == *" armv6 "* ]]; then check_memory "$folder"; fi
 }
 
@@ -148,5 +164,7 @@ run_federation() { # [ARCH...]
   say "  the same votes made the same model, bit for bit, on every architecture"
   federate training amd64 "${agents[@]}"
   federate training "$1" "${agents[@]}"
+  federate rotated amd64 "${agents[@]}"
+  federate rotated "$1" "${agents[@]}"
   say "  training made equal replicas in each federation"
 }
