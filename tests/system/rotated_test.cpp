@@ -33,7 +33,7 @@ TEST_CASE("rotated votes survive a restarted agent and a lost vote", "[system]")
   agents[1] = scene.start_agent(1);
   require_soon(scene, [&] { return coordinator.says("has lost its carry"); });
   await_rounds(scene, coordinator, round, 30);
-  const Ending ending = finish_soon(scene, coordinator, agents);
+  const auto ending = finish_soon(scene, coordinator, agents);
   INFO(scene.story());
   CHECK(ending.finished.at("agents") == 4);
   CHECK(ending.finished.at("test_accuracy").get<double>() > 0.9);
