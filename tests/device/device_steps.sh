@@ -159,7 +159,7 @@ step_doctor() {
 
 # systemd never calls such a service failed, because the unit restarts it without a limit.
 step_crash_loop() {
-  local drop_in=$device_disk/etc/systemd/system/signet-agent.service.d/missing.conf
+  local drop_in=$device_disk/etc/systemd/system/signet-agent.service.d/crash.conf
   begin_step "signet-agent doctor reports a service that dies at each start"
   printf '[Service]\nExecStartPre=/bin/false\n' >"$drop_in"
   inside systemctl daemon-reload
