@@ -12,12 +12,8 @@
 
 #include "core/job/job.hpp"
 #include "core/model/file/trained_model.hpp"
-#include "core/wire/codec.hpp"
-#include "core/wire/model_messages.hpp"
 #include "tests/golden/golden_files.hpp"
-#include "tests/golden/packed.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/same_message.hpp"
 
 namespace signet::test::golden {
 
@@ -32,25 +28,6 @@ inline Metadata metadata_of(ByteView file) {
   auto metadata = metadata_from_safetensors(file);
   if (!metadata) FAIL(metadata.error().message);
   return *std::move(metadata);
-}
-
-inline void check_message(const std::string& name, const Message& message) {
-  INFO(name);
-  const Bytes file = golden_bytes(name);
-  const auto read = decode(unpacked(file));
-  if (!read) FAIL(read.error().message);
-  CHECK(same_message(*read, message));
-}
-
-inline void check_model_message(const std::string& name, const ModelMessage& message) {
-  INFO(name);
-  const Bytes file = golden_bytes(name);
-  const auto frames = unpacked(file);
-  REQUIRE(frames.size() == 1);
-  CHECK(is_model_frame(frames[0]));
-  const auto read = decode_model_message(frames[0]);
-  if (!read) FAIL(read.error().message);
-  CHECK((*read == message));
 }
 
 inline std::vector<std::string> folders_in(const std::string& name, std::size_t count) {

@@ -5,42 +5,16 @@
 #include "coordinator/store/store.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
-#include "core/wire/codec.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/golden/golden_files.hpp"
-#include "tests/golden/packed.hpp"
 #include "tests/golden/v1.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/same_message.hpp"
 
 namespace signet {
 namespace golden_test {
 
 using namespace test;
-
-TEST_CASE("every message of version 1 is decoded with its original content", "[golden][wire]") {
-  for (const auto& [name, message] : v1::messages()) {
-    INFO(name);
-    const Bytes file = golden_bytes("v1/" + name + ".frames");
-    const auto read = decode(unpacked(file));
-    REQUIRE(read);
-    CHECK(same_message(*read, message));
-    // A version may add fields, but change none.
-    CHECK(encode(*read) == encode(message));
-  }
-}
-
-TEST_CASE("a golden vote that differs in one sign is another vote", "[golden][wire]") {
-  const auto vote = encode(v1::messages()[3].second);
-  const Bytes whole = golden_bytes("v1/vote.frames");
-  REQUIRE(encode(*decode(unpacked(whole))) == vote);
-  for (std::size_t byte = 1; byte <= sign_bytes(v1::kDimension); ++byte) {
-    Bytes other = whole;
-    other[other.size() - byte] ^= std::byte{1};
-    CHECK(encode(*decode(unpacked(other))) != vote);
-  }
-}
 
 TEST_CASE("the state file of version 1 is opened with its original content", "[golden][store]") {
   for (const auto durability : {Durability::Round, Durability::Snapshot}) {

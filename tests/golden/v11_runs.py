@@ -21,9 +21,10 @@ def add_later_rows(scene: Scene) -> None:
         log.write(rows_of("attic", LATER, ALARM))
 
 
-def alarms_of(scene: Scene) -> dict[str, Any]:
+def alarms_of(scene: Scene, job: str = "pumps") -> dict[str, Any]:
     """What each board has reported."""
-    return {board["name"]: board["models"][0]["alarms"] for board in scene.ask("models")[0]["boards"]}
+    return {board["name"]: model["alarms"] for board in scene.ask("models")[0]["boards"]
+            for model in board["models"] if model["job"] == job}
 
 
 def take_local_steps(agent: socket.socket, board: int, until: int | None) -> None:

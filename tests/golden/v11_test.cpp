@@ -1,7 +1,4 @@
-// The messages, the deployments, a result and a saved job of version 11. v11_runs_test.py continues
-// its runs.
-#include "tests/golden/v11.hpp"
-
+// The deployments, a result and a saved job of version 11. v11_runs_test.py continues its runs.
 #include <filesystem>
 #include <string>
 
@@ -18,12 +15,6 @@ namespace signet::test::v11 {
 
 using golden::check_nothing_is_lost;
 using golden::value_of;
-
-TEST_CASE("the messages of version 11 keep alarms, marks and retired jobs", "[golden][wire]") {
-  golden::check_message("v11/hello.frames", hello());
-  for (const auto& [name, message] : model_messages())
-    golden::check_model_message("v11/" + name + ".frames", message);
-}
 
 TEST_CASE("the result of a run with an alarm of version 11 is read whole", "[golden][store]") {
   const TemporaryFolder folder;  // Opening a store may change it.

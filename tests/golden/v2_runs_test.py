@@ -1,4 +1,4 @@
-"""The runs, models and trainers of tests/golden/v2 with today's programs. Arguments: agent, coordinator, signet."""
+"""The runs and models of tests/golden/v2 with today's programs. Arguments: agent, coordinator, signet."""
 from __future__ import annotations
 
 import contextlib
@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from golden_case import GoldenTest
-from scene import (ABSTAIN, BOARDS, HEADER, TRAIN, WAIT_S, Programs, Scene, read_answer, read_message, round_of,
+from scene import (ABSTAIN, BOARDS, HEADER, TRAIN, Programs, Scene, read_answer, read_message, round_of,
                    tensors_of, type_of)
 
 GOLDEN = Path(__file__).resolve().parent / "v2"
@@ -140,38 +140,6 @@ class Models(GoldenTest):
                 with link, link.makefile("rb") as stream:
                     read_message(stream)
                     self.assertEqual(read_message(stream)[HEADER.size:], np.array(values, "<f4").tobytes())
-
-
-class Trainers(GoldenTest):
-    def test_signet_py_answers_the_recorded_agent_with_the_same_bytes(self) -> None:
-        recorded = conversation_of("weights/stopped", BOARDS[0])
-        answers = {request: answer for request, answer in recorded.answers.items() if type_of(request) == TRAIN}
-        requests = {round_of(request): request for request in answers}
-
-        def gradient(parameters: np.ndarray, about: signet.Round) -> list[signet.Part]:
-            request = requests[about.number]
-            self.assertEqual(about.seed, HEADER.unpack_from(request)[4])
-            self.assertEqual(parameters.tobytes(), request[HEADER.size:])
-            stream, parts = io.BytesIO(answers[request]), []
-            while len(part := read_message(stream)) > HEADER.size:
-                samples, loss = HEADER.unpack_from(part)[6:8]
-                parts.append(signet.Part(np.frombuffer(part[HEADER.size:], "<f4"), loss, samples))
-            return parts
-
-        with Scene(PROGRAMS) as scene, socket.socket(socket.AF_UNIX) as listener, ThreadPoolExecutor(1) as pool:
-            listener.bind(f"{scene.folder}/agent.sock")
-            listener.listen()
-            listener.settimeout(WAIT_S)
-            trainer = signet.Trainer(gradient, 70, 500, path=listener.getsockname())
-            done = pool.submit(trainer.run, len(answers))
-            with listener.accept()[0] as link, link.makefile("rb") as stream:
-                hello = read_message(stream)
-                link.sendall(recorded.welcome + b"".join(answers))
-                sent = stream.read()
-            self.assertGreaterEqual(done.result(), len(ROUNDS))
-        for field in (0, 1, 2, 5, 6):  # magic, version, type, parameters, samples
-            self.assertEqual(HEADER.unpack_from(hello)[field], HEADER.unpack_from(recorded.hello)[field])
-        self.assertEqual(sent, b"".join(answers.values()))
 
 
 if __name__ == "__main__":

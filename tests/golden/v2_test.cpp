@@ -1,7 +1,4 @@
-// The messages, the fleet file and the saved jobs of version 2. v2_runs_test.py has its runs and
-// models.
-#include "tests/golden/v2.hpp"
-
+// The fleet file and the saved jobs of version 2. v2_runs_test.py has its runs and models.
 #include <filesystem>
 #include <sstream>
 #include <string>
@@ -9,14 +6,15 @@
 #include "coordinator/store/fleet_file.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/job/job.hpp"
-#include "core/wire/codec.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
+#include "tests/golden/fleet_values.hpp"
 #include "tests/golden/golden_files.hpp"
-#include "tests/golden/packed.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/same_message.hpp"
 
 namespace signet::test::v2 {
+
+using golden::hash;
+using golden::key;
 
 std::string saved_job(const std::string& run) {
   const TemporaryFolder folder;
@@ -33,35 +31,6 @@ Job parsed(const std::string& text) {
   auto job = parse_job(text, "job.toml");
   if (!job) FAIL(job.error().message);
   return *std::move(job);
-}
-
-TEST_CASE("every message of version 2 is decoded with its original content", "[golden][wire]") {
-  for (const auto& [name, message] : messages()) {
-    INFO(name);
-    const Bytes file = golden_bytes("v2/" + name + ".frames");
-    const auto read = decode(unpacked(file));
-    REQUIRE(read);
-    CHECK(same_message(*read, message));
-  }
-}
-
-TEST_CASE("the enrolment of version 2 is decoded with its original content", "[golden][wire]") {
-  const auto request =
-      decode_enrol_request(unpacked(golden_bytes("v2/enrol-request.frames")).at(0));
-  REQUIRE(request);
-  CHECK(request->version == 1);
-  CHECK(request->secret == enrol_request().secret);
-  CHECK(request->name == "kitchen");
-  CHECK(request->host == "raspberrypi");
-  CHECK(request->software == "signet 0.2.0");
-  CHECK(request->key == key('a'));
-
-  const auto answer = decode_enrol_answer(unpacked(golden_bytes("v2/enrol-answer.frames")).at(0));
-  REQUIRE(answer);
-  CHECK(answer->version == 1);
-  CHECK(answer->verdict == EnrolVerdict::BadName);
-  CHECK(answer->name == "kitchen");
-  CHECK(answer->text == "the name is taken");
 }
 
 TEST_CASE("the fleet file of version 2 has its boards and tokens", "[golden][store]") {

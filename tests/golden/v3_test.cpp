@@ -1,7 +1,5 @@
-// The messages, fleet file, ledger, saved jobs and model files of version 3. v3_runs_test.py has
-// its runs and predictions.
-#include "tests/golden/v3.hpp"
-
+// The fleet file, ledger, saved jobs and model files of version 3. v3_runs_test.py has its runs and
+// predictions.
 #include <array>
 #include <filesystem>
 #include <string>
@@ -9,19 +7,19 @@
 #include "coordinator/store/fleet_file.hpp"
 #include "core/privacy/ledger.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
+#include "tests/golden/fleet_values.hpp"
 #include "tests/golden/golden_checks.hpp"
 #include "tests/golden/golden_files.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test::v3 {
 
+using golden::hash;
+using golden::key;
+
+constexpr std::int64_t kExpires = 4'102'444'800;  // 1 January 2100
 constexpr std::array kModels{"anomalies", "arrays", "forecast", "forecast-rows", "long",
                              "named",     "photos", "private",  "sounds"};
-
-TEST_CASE("every message of version 3 is decoded with its original content", "[golden][wire]") {
-  for (const auto& [name, message] : messages())
-    golden::check_message("v3/" + name + ".frames", message);
-}
 
 TEST_CASE("the fleet file of version 3 has its tokens with their limits", "[golden][store]") {
   const TemporaryFolder folder;

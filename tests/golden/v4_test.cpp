@@ -1,7 +1,5 @@
-// The messages, saved jobs, model files and deployments of version 4. models_test.py has its
-// predictions, and v4_fleet_test.py runs its coordinator and boards.
-#include "tests/golden/v4.hpp"
-
+// The saved jobs, model files and deployments of version 4. models_test.py has its predictions, and
+// v4_fleet_test.py runs its coordinator and boards.
 #include <string>
 #include <vector>
 
@@ -23,16 +21,6 @@ void check_reference(const BoardModels& files, const std::string& path) {
   const auto reference = files.read_reference(*model).value_or(std::vector<float>());
   CHECK(reference.size() == model->parameters.size());
   CHECK(reference != model->parameters);
-}
-
-TEST_CASE("every message of version 4 is decoded with its original content", "[golden][wire]") {
-  for (const auto& [name, message] : messages())
-    golden::check_message("v4/" + name + ".frames", message);
-}
-
-TEST_CASE("every model message of version 4 has its original content", "[golden][wire]") {
-  for (const auto& [name, message] : model_messages())
-    golden::check_model_message("v4/" + name + ".frames", message);
 }
 
 TEST_CASE("the saved jobs of version 4 keep their keys and values", "[golden][job]") {

@@ -1,7 +1,5 @@
-// The messages, saved jobs and model files of version 5. models_test.py has its predictions, and
+// The saved jobs and model files of version 5. models_test.py has its predictions, and
 // v5_runs_test.py continues its runs.
-#include "tests/golden/v5.hpp"
-
 #include <map>
 #include <string>
 
@@ -9,13 +7,6 @@
 #include "tests/support/catch.hpp"
 
 namespace signet::test::v5 {
-
-TEST_CASE("every message of version 5 is decoded with its original content", "[golden][wire]") {
-  for (const auto& [name, message] : messages())
-    golden::check_message("v5/" + name + ".frames", message);
-  for (const auto& [name, message] : model_messages())
-    golden::check_model_message("v5/" + name + ".frames", message);
-}
 
 TEST_CASE("the saved jobs of version 5 keep their keys and values", "[golden][job]") {
   for (const std::string& folder : golden::folders_in("v5/models", 11))

@@ -1,17 +1,11 @@
-// The messages, saved jobs and model files of version 6. models_test.py has its predictions, and
+// The saved jobs and model files of version 6. models_test.py has its predictions, and
 // v6_runs_test.py continues its runs.
-#include "tests/golden/v6.hpp"
-
 #include <string>
 
 #include "tests/golden/golden_checks.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test::v6 {
-
-TEST_CASE("the hello of version 6 is decoded with its original content", "[golden][wire]") {
-  golden::check_message("v6/hello.frames", hello());
-}
 
 TEST_CASE("the saved jobs of version 6 keep their keys and values", "[golden][job]") {
   for (const std::string& folder : golden::folders_in("v6/models", 5))

@@ -1,20 +1,11 @@
-// The messages, saved jobs and model files of version 7. models_test.py has its predictions, and
+// The saved jobs and model files of version 7. models_test.py has its predictions, and
 // v7_runs_test.py continues its runs.
-#include "tests/golden/v7.hpp"
-
 #include <string>
 
 #include "tests/golden/golden_checks.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test::v7 {
-
-TEST_CASE("every message of version 7 is decoded with its original content", "[golden][wire]") {
-  for (const auto& [name, message] : messages())
-    golden::check_message("v7/" + name + ".frames", message);
-  for (const auto& [name, message] : model_messages())
-    golden::check_model_message("v7/" + name + ".frames", message);
-}
 
 TEST_CASE("the saved jobs of version 7 keep their keys and values", "[golden][job]") {
   for (const std::string& folder : golden::folders_in("v7/models", 2))

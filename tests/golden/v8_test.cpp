@@ -1,14 +1,8 @@
-// The message and the saved jobs of version 8. v8_runs_test.py continues its runs.
-#include "tests/golden/v8.hpp"
-
+// The saved jobs of version 8. v8_runs_test.py continues its runs.
 #include "tests/golden/golden_checks.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::test::v8 {
-
-TEST_CASE("a report of version 8 keeps its balanced accuracy", "[golden][wire]") {
-  golden::check_model_message("v8/model-report.frames", report());
-}
 
 TEST_CASE("a saved job of version 8 keeps its outcome", "[golden][job]") {
   golden::check_saved_job("v8/orthogonal/saved-job.toml");

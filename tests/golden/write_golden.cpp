@@ -6,7 +6,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v11.hpp"
+#include "tests/golden/v12.hpp"
 
 namespace signet::test {
 
@@ -17,8 +17,10 @@ Status write_all(const std::string& folder) {
   const auto write = [&](const std::string& name, const std::vector<Bytes>& frames) {
     if (written) written = write_file_atomically(folder + "/" + name + ".frames", packed(frames));
   };
-  write("hello", encode(v11::hello()));
-  for (const auto& [name, message] : v11::model_messages())
+  for (const auto& [name, message] : v12::messages()) write(name, encode(message));
+  write("enrol-request", {encode(v12::enrol_request())});
+  write("enrol-answer", {encode(v12::enrol_answer())});
+  for (const auto& [name, message] : v12::model_messages())
     write(name, {encode_model_message(message)});
   return written;
 }

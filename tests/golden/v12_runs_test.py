@@ -1,0 +1,101 @@
+"""The runs, boards and samples of tests/golden/v12 with today's programs. Arguments: agent, coordinator, signet."""
+from __future__ import annotations
+
+import json
+import shutil
+import sys
+import unittest
+from pathlib import Path
+
+from golden_case import GoldenTest, answers_of
+from scene import BOARDS, Programs, Scene, metadata_of, tensors_of
+from v10_runs import predictions
+from v11_runs import add_later_rows, alarms_of
+from v12_runs import finish_rotated
+from v3_runs import TABLES, saved_runs
+from v4_fleet import copy_fleet, serve_with_keys
+from v5_runs import retrain, serve_boards
+
+GOLDEN = Path(__file__).resolve().parent / "v12"
+PROGRAMS = Programs(*(str(Path(argument).resolve()) for argument in sys.argv[1:]))
+
+
+class Fleet(GoldenTest):
+    before = answers_of(GOLDEN / "serve")
+
+    @staticmethod
+    def scene() -> Scene:
+        scene = copy_fleet(PROGRAMS, GOLDEN, GOLDEN.parent / "v10/data")
+        add_later_rows(scene)
+        return scene
+
+    def test_the_folder_gives_the_same_answers(self) -> None:
+        with self.scene() as scene:
+            runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
+            self.assert_contains(json.loads(runs), self.before["runs"])
+            serve_with_keys(scene)
+            for question in ("status", "models", "agents"):
+                self.assert_contains(scene.ask(question)[0], self.before[question])
+
+    def test_the_models_keep_their_predictions(self) -> None:
+        with self.scene() as scene:
+            self.assert_contains(predictions(scene), self.before["predictions"], tolerance=1e-4)
+
+    def test_the_first_rows_and_the_alarm_outlast_another_run(self) -> None:
+        with self.scene() as scene:
+            model = scene.folder / "attic/model.pumps.safetensors"
+            first_rows = metadata_of(model)["first_rows_ms"]
+            serve_with_keys(scene)
+            serve_boards(scene, *BOARDS)
+            self.assertEqual(retrain(scene, "runs/2/job.toml"), 0)
+            self.assertEqual((metadata_of(model)["run_name"], metadata_of(model)["first_rows_ms"]), ("7", first_rows))
+            self.assertEqual([one["name"] for one in alarms_of(scene)["attic"]["classes"]], ["clog"])
+
+
+class KilledRuns(GoldenTest):
+    def test_each_state_gives_the_same_answers(self) -> None:
+        for run in ("rotated", "rotated-built-in", "unequal"):
+            with self.subTest(run), Scene(PROGRAMS, GOLDEN / run) as scene:
+                self.assert_contains(scene.saved_run(), answers_of(GOLDEN / run))
+
+    def test_each_built_in_run_gives_the_model_of_its_last_round(self) -> None:
+        for run in ("rotated-built-in", "unequal"):
+            with self.subTest(run), Scene(PROGRAMS, GOLDEN / run) as scene:
+                scene.start_coordinator("--rounds", str(answers_of(GOLDEN / run)["status"][0]["round"]))
+                scene.finish()
+                self.assertEqual(tensors_of(scene.folder / "run.safetensors"),
+                                 tensors_of(GOLDEN / run / "killed.safetensors"))
+
+    def test_the_rotated_run_of_an_external_model_continues_bit_for_bit(self) -> None:
+        with Scene(PROGRAMS, GOLDEN / "rotated") as scene:
+            finish_rotated(scene)
+            now, before = scene.folder / "run.safetensors", GOLDEN / "rotated/final.safetensors"
+            self.assertEqual(tensors_of(now), tensors_of(before))
+            self.assertEqual(metadata_of(now)["run"], metadata_of(before)["run"])
+
+    def test_the_rotated_run_of_a_built_in_model_continues_to_its_end(self) -> None:
+        folder = GOLDEN / "rotated-built-in"
+        with Scene(PROGRAMS, folder) as scene:
+            scene.start_coordinator("--rounds", "40")
+            scene.start_agents(TABLES)
+            scene.finish()
+            self.assert_contains(scene.saved_run()["status"][0],
+                                 {"state": "done", "round": 40, "run": answers_of(folder)["status"][0]["run"]})
+
+
+class Samples(GoldenTest):
+    def test_the_sample_configurations_start_both_programs(self) -> None:
+        with Scene(PROGRAMS) as scene:
+            sample = (GOLDEN / "samples/coordinator.toml").read_text()
+            (scene.folder / "coordinator.toml").write_text(sample.replace("http://127.0.0.1:7380", ""))
+            scene.serve()
+            (scene.folder / "attic").mkdir()
+            shutil.copy(GOLDEN / "samples/agent.toml", scene.folder / "attic")
+            scene.start("attic", PROGRAMS.agent, "serve", "--config", "attic/agent.toml", "--name", "attic",
+                        "--coordinator", scene.address, "--data", str(TABLES / "attic.csv"),
+                        STATE_DIRECTORY=str(scene.folder / "attic"))
+            scene.wait_for(lambda: [one["state"] for one in scene.ask("agents")[0]["agents"]] == ["idle"], "the board")
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
