@@ -50,13 +50,13 @@ class Round:
     seed: int  #: differs for each board, round and local step; draw the batch with it
     batch: int  #: samples for this gradient, as the job wants them
     micro_batches: int  #: parts of the batch from which the agent estimates the step size
-    local_steps: int  #: 1: answer with a gradient; more: with the change by so many steps
+    local_steps: int  #: always 1, because the agent takes any local steps itself
     local_rate: float  #: rate of these steps
 
 
 @dataclass(frozen=True)
 class Part:
-    """The gradient of a part of the batch, or the change by local steps (before minus after)."""
+    """The gradient of a part of the batch."""
 
     gradient: Array
     loss: float  #: mean over the samples
@@ -174,6 +174,10 @@ class Trainer:
         if kind != _WELCOME:
             raise SignetError(text)
         about: dict[str, Any] = json.loads(text)
+        if about["local_steps"] > 1:
+            raise SignetError('the job has data.distribution = "unequal", whose local steps this '
+                              'signet.py does not take; remove that key, and for a slow link set '
+                              'vote.feedback = "rotated"')
         if self._learner:
             self._learner.connect(about["batch"])
         return about
@@ -465,37 +469,17 @@ class _Learner:
         for module in self._fixed:
             module.training = False
 
-    def gradient(self, parameters: Array, about: Round) -> Union[Part, Iterator[Part]]:
-        """The gradients of the round's micro-batches, or the change by local steps."""
+    def gradient(self, parameters: Array, about: Round) -> Iterator[Part]:
+        """The gradients of the round's micro-batches."""
         random = np.random.default_rng(about.seed)
         self.weights.set(parameters)
         self._train_mode()
         # Data sets may augment with any of these, so the workers of a DataLoader seed them too.
         for set_seed in self._torch.manual_seed, np.random.seed, seed_python:
             set_seed(about.seed & 0x7FFFFFFF)
-        if about.local_steps > 1:
-            return self._walk(about, random)
-        drawn = self._draw(random, about.batch)
+        drawn = self.data.draw(random, max(about.batch, 2) if self._norms else about.batch)
         most = max(1, len(drawn) // _NORM_BATCH_MIN) if self._norms else len(drawn)
         return map(self._backward, np.array_split(drawn, min(about.micro_batches, most)))
-
-    def _draw(self, random: np.random.Generator, batch: int) -> Array:
-        return self.data.draw(random, max(batch, 2) if self._norms else batch)
-
-    def _walk(self, about: Round, random: np.random.Generator) -> Part:
-        # The steps add up outside of the module, whose float16 would round them away.
-        start = self.weights.get()
-        change, first, samples = np.zeros_like(start), math.nan, 0
-        for _ in range(about.local_steps):
-            part = self._backward(self._draw(random, about.batch))
-            samples += part.samples
-            length = float(np.linalg.norm(part.gradient))
-            if not math.isfinite(length + part.loss):
-                continue  # One bad row does not cost the round.
-            first = part.loss if math.isnan(first) else first
-            change += about.local_rate * 10 / max(10, length) * part.gradient  # clipped at 10
-            self.weights.set(start - change)
-        return Part(change, first, samples)
 
     def _backward(self, indices: Array) -> Part:
         self._model.zero_grad(set_to_none=True)

@@ -1,6 +1,8 @@
 """python/signet.py with an agent that this test plays. Needs NumPy."""
 
+import contextlib
 import importlib.util
+import json
 import os
 import socket
 import struct
@@ -12,7 +14,7 @@ import unittest
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
 SKIPPED = 4
 HEADER = struct.Struct("<4sHHQQQQdQQ")
-HELLO, REFUSED = 1, 3
+HELLO, WELCOME, REFUSED, TRAIN = 1, 2, 3, 4
 
 if importlib.util.find_spec("numpy") is None:
     print("NumPy is not installed")
@@ -53,6 +55,28 @@ class Refusals(unittest.TestCase):
                     signet.Trainer(square, 3, 10, job="mine", path=path).run()
                 agent.join()
         self.assertEqual({(greeting[2], greeting[5], greeting[6]) for greeting in greetings}, {(HELLO, 3, 10)})
+
+    def test_an_agent_that_wants_local_steps_gets_no_gradient(self):
+        with tempfile.TemporaryDirectory() as folder, socket.socket(socket.AF_UNIX) as listener:
+            listener.bind(folder + "/agent")
+            listener.listen()
+            answers = []
+
+            def ask():
+                connection, _ = listener.accept()
+                with connection, contextlib.suppress(ConnectionResetError):
+                    connection.recv(HEADER.size)
+                    about = json.dumps({"batch": 8, "micro_batches": 1, "local_steps": 5, "local_rate": 0.1}).encode()
+                    connection.sendall(HEADER.pack(b"SGNT", 1, WELCOME, 0, 0, 3, 0, 0, 0, len(about)) + about
+                                       + HEADER.pack(b"SGNT", 1, TRAIN, 0, 0, 3, 0, 0, 0, 12) + bytes(12))
+                    answers.append(connection.recv(HEADER.size))
+
+            agent = threading.Thread(target=ask)
+            agent.start()
+            with self.assertRaisesRegex(signet.SignetError, '"unequal".*remove that key.*"rotated"'):
+                signet.Trainer(square, 3, 10, path=folder + "/agent").run(1)
+            agent.join()
+        self.assertFalse(any(answers))
 
 
 class Checks(unittest.TestCase):

@@ -31,9 +31,9 @@ def learner_of(model, data, loss=F.cross_entropy):
     return signet._Learner(model, loss, signet._Samples(data), signet._Samples(data))
 
 
-def gradient_of(model, data, steps=1, loss=F.cross_entropy):
+def gradient_of(model, data, loss=F.cross_entropy):
     learner = learner_of(model, data, loss)
-    parts = signet._parts_of(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, steps, 0.1)))
+    parts = learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, 1, 0))
     return torch.stack([torch.from_numpy(part.gradient) for part in parts]).mean(0)
 
 
@@ -144,8 +144,7 @@ class Modules(unittest.TestCase):
 
         def results(parameters):
             return (learner.evaluate(parameters).loss,
-                    [part.gradient.tolist() for part in learner.gradient(parameters, signet.Round(0, 9, 64, 4, 1, 0))],
-                    learner.gradient(parameters, signet.Round(0, 9, 64, 4, 3, 0.5)).gradient.tolist())
+                    [part.gradient.tolist() for part in learner.gradient(parameters, signet.Round(0, 9, 64, 4, 1, 0))])
 
         with torch.autocast("cpu", torch.bfloat16, cache_enabled=False):
             expected = list(map(results, rounds))
@@ -176,14 +175,14 @@ class Modules(unittest.TestCase):
             signet.save(model.requires_grad_(True), file.name)
             self.assertEqual(warnings_of(lambda: signet.load(file.name, model.requires_grad_(False))), [])
 
-    def test_rows_that_are_not_finite_spoil_neither_statistics_nor_local_steps(self):
+    def test_rows_that_are_not_finite_do_not_spoil_the_statistics(self):
         inputs, labels = torch.randn(1000, 5) + 10, torch.arange(1000) % 2
         inputs[::200, 2] = torch.nan
         model = nn.Sequential(nn.BatchNorm1d(5), nn.Linear(5, 2))
         learner = learner_of(model, (inputs, labels))
         start = learner.weights.get()
-        part = learner.gradient(start, signet.Round(0, 9, 64, 1, 40, 0.01))
-        self.assertTrue(0.5 < part.loss < 1.5 and 0 < abs(part.gradient).max() < 1, part)
+        [part] = learner.gradient(start, signet.Round(0, 9, 1000, 1, 1, 0))
+        self.assertTrue(signet.np.isnan(part.loss))
         mean, variance = (torch.tensor(entry["values"]) for entry in learner.describe(start, 64)["buffers"])
         torch.testing.assert_close(mean, torch.full((5,), 10.0), atol=0.2, rtol=0)
         torch.testing.assert_close(variance, torch.ones(5), atol=0.3, rtol=0)
@@ -226,8 +225,8 @@ class Modules(unittest.TestCase):
 
     def test_unusual_models_have_gradients(self):
         for model in nn.Linear(5, 2).bfloat16(), nn.LazyLinear(2), nn.Sequential(nn.BatchNorm1d(5), nn.Linear(5, 2)):
-            for count, steps in (7, 1), (1, 1), (7, 3):
-                self.assertGreater(gradient_of(model, (X[:count], Y[:count]), steps).norm(), 0)
+            for count in 7, 1:
+                self.assertGreater(gradient_of(model, (X[:count], Y[:count])).norm(), 0)
 
     def test_check_accepts_good_models_and_leaves_them_alone(self):
         normed = nn.Sequential(nn.Linear(5, 2), nn.BatchNorm1d(2), nn.Dropout())
