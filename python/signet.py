@@ -8,17 +8,19 @@ from __future__ import annotations
 import functools
 import hashlib
 import inspect
+import itertools
 import json
 import math
 import os
 import socket
 import struct
+import sys
 import time
 import warnings
 from collections.abc import Mapping
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
-from random import seed as seed_python
+from random import Random, seed as seed_python
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NoReturn, Optional, Sequence
 from typing import Tuple, Union
@@ -201,7 +203,9 @@ class Trainer:
             tensors = self._learner.describe(self._received, about["batch"])
             agent.send(_TENSORS, json.dumps(tensors).encode())
         elif trains:
-            self._send_gradient(agent, about, number, seed, kind == _PROBE)
+            # A probe leaves no trace in the buffers, or its repetition would give another gradient.
+            with self._learner.keeping_state() if self._learner and kind == _PROBE else nullcontext():
+                self._send_gradient(agent, about, number, seed, kind == _PROBE)
         return kind, left
 
     def _send_gradient(self, agent: _Agent, about: dict[str, Any], number: int, seed: int,
@@ -383,10 +387,16 @@ def check(model: torch.nn.Module, loss: Loss, data: Any, *, batch: int = 32, coo
     """
     samples = _Samples(data, target)
     _materialise(model, samples)
-    with _keeping_modes(model), _in_float64(model):
+    with _keeping_modes(model), _keeping_values(model, _Untrained(model).saved), _in_float64(model):
         learner = _Learner(model, loss, samples)
         learner.weights.hold_padding()
-        return Trainer(learner.gradient, learner.weights.size, len(samples)).check(
+        learner.hold_changing_modules()
+
+        def gradient(parameters: Array, about: Round) -> list[Part]:
+            with learner.keeping_state():
+                return list(learner.gradient(parameters, about))
+
+        return Trainer(gradient, learner.weights.size, len(samples)).check(
             learner.weights.get(), batch=batch, coordinates=coordinates, seed=seed)
 
 
@@ -399,7 +409,7 @@ class _Learner:
         _materialise(model, data)
         self._torch, self._model, self._loss = torch, model, loss
         self.data, self.held_out, self.weights = data, held_out, _Weights(model)
-        self._choose_target_argument()
+        self._untrained = _Untrained(model)
         self._fixed = _fixed_modules(model)
         if len(data) == 1:
             self._fixed += _norms(model).values()
@@ -409,23 +419,112 @@ class _Learner:
         self._batch = 64  # until a job names its own
         self._other_buffers = {name: buffer.clone() for name, buffer in model.named_buffers()
                                if buffer.is_floating_point() and not name.endswith(_STATISTICS)}
+        self._loss_modules: list[torch.nn.Module] = []  # these give a loss only in train mode
+        self._choose_target_argument()
+        self._choose_loss_modules()
+        self._refuse_foreign_parameters()
+        self._find_changes()
+        self._refuse_hidden_state()
+
+    @contextmanager
+    def keeping_state(self) -> Iterator[None]:
+        """Restores the model's modes and buffers."""
+        names = [*self._untrained.saved, *_statistics(self._model)]
+        with _keeping_modes(self._model), _keeping_values(self._model, names):
+            yield
+
+    def _trial(self, set_mode: Callable[[], None]) -> Optional[torch.Tensor]:
+        """The loss of two samples. None if that fails: a gradient will then raise the same error,
+        unless the model only needs more samples."""
+        with _keeping_modes(self._model), suppress(Exception):
+            _seed(0)
+            set_mode()
+            return self._loss_of(self.data, self.data.first_two())[0]
+        return None
+
+    def _gives_loss(self, set_mode: Callable[[], None]) -> bool:
+        with self.keeping_state():
+            return self._trial(set_mode) is not None
 
     def _choose_target_argument(self) -> None:
         """A model that computes its own loss needs the targets. Others do not get them, because
         their outputs might change."""
         def gives_loss(argument: Optional[str]) -> bool:
             self.data.target_argument = argument
-            # If neither way works, the first gradient raises the same error again.
-            with _keeping_modes(self._model), suppress(Exception):
-                self._model.eval()
-                indices = np.arange(min(2, len(self.data)))
-                return self._loss_of(*self.data.forward(self._model, indices)).numel() == 1
-            return False
+            return self._gives_loss(self._train_mode)
 
         name = self.data.argument_for_targets(self._model)
         needs_targets = name and not gives_loss(None) and gives_loss(name)
         for samples in filter(None, (self.data, self.held_out)):
             samples.target_argument = name if needs_targets else None
+
+    def _choose_loss_modules(self) -> None:
+        """Finds how much of the model must stay in train mode for an evaluation: nothing, its
+        outermost module, or all modules that are not PyTorch's own layers."""
+        outermost = [self._model, getattr(self._model, "_orig_mod", self._model)]
+        own = [module for module in self._model.modules() if module.training and not _is_norm(module)
+               and not type(module).__module__.startswith(("torch.nn.", "torch.ao."))]
+        for self._loss_modules in [], outermost, own:
+            if self._gives_loss(self._eval_mode):
+                return
+        self._loss_modules = []
+
+    def _refuse_foreign_parameters(self) -> None:
+        with self.keeping_state():
+            first, second = (_sources_of(self._trial(self._train_mode)) for _ in range(2))
+        # A tensor that forward() or the loss creates is another one in each call.
+        found = {key: tensor for key, tensor in first.items() if key in second}
+        for key in _sources_of(self.data.batch(self.data.first_two())) if found else ():
+            found.pop(key, None)
+        if isinstance(self._loss, self._torch.nn.Module):
+            found.update((id(p), p) for p in self._loss.parameters() if p.requires_grad)
+        for parameter in self._model.parameters():
+            found.pop(id(parameter), None)
+        if found:
+            names = _names_in(self._loss)
+            listed = _listed([names.get(key, f"a tensor of shape {list(tensor.shape)}")
+                              for key, tensor in found.items()])
+            _refuse(f"the loss depends on trained parameters that are not the model's: {listed}. Make "
+                    "them a part of the model, as in model.loss = loss, also for signet.save and "
+                    "signet.load; or freeze them with requires_grad_(False)")
+
+    def _find_changes(self) -> None:
+        with self.keeping_state():
+            self._trial(self._train_mode)
+            self._untrained.note_changes()
+
+    def _refuse_hidden_state(self) -> None:
+        """Refuses tensors outside of the state_dict by which the training changes the predictions."""
+        def evaluated() -> float:
+            with self.keeping_state():
+                value = self._trial(self._eval_mode)
+            return math.nan if value is None else float(value.detach())
+
+        places = _hidden_tensors(self._model)
+        if not places:
+            return
+        old = {name: getattr(*place).detach().clone() for name, place in places.items()}
+        before = evaluated()
+        with self.keeping_state():
+            self._trial(self._train_mode)
+        after = evaluated()
+        changed = [name for name, place in places.items()
+                   if _digest_of(getattr(*place)) != _digest_of(old[name])]
+        if not changed or math.isclose(before, after, rel_tol=1e-6):
+            return
+        for name in changed:
+            setattr(*places[name], old[name])
+        if evaluated() == before:  # Otherwise the loss is random.
+            _refuse("these tensors change in training and affect the model's outputs, but are not in "
+                    f"its state_dict: {_listed(changed)}. Register them with register_buffer(), "
+                    "without persistent=False")
+
+    def hold_changing_modules(self) -> None:
+        """Puts modules whose buffers change into eval mode, as finite differences need it: the
+        gradient of spectral normalisation, for example, treats its new vectors as constants."""
+        owners = {name.rpartition(".")[0] for name in self._untrained.changing}
+        self._fixed += [module for name, module in self._model.named_modules()
+                        if _plain(name + ".")[:-1] in owners and module not in self._loss_modules]
 
     def connect(self, batch: int) -> None:
         """Forgets the names and statistics of an earlier connection, and takes the job's batch size."""
@@ -469,31 +568,43 @@ class _Learner:
         for module in self._fixed:
             module.training = False
 
+    def _eval_mode(self) -> None:
+        self._model.eval()
+        for module in self._loss_modules:
+            module.training = True
+
     def gradient(self, parameters: Array, about: Round) -> Iterator[Part]:
         """The gradients of the round's micro-batches."""
         random = np.random.default_rng(about.seed)
         self.weights.set(parameters)
         self._train_mode()
-        # Data sets may augment with any of these, so the workers of a DataLoader seed them too.
-        for set_seed in self._torch.manual_seed, np.random.seed, seed_python:
-            set_seed(about.seed & 0x7FFFFFFF)
+        _seed(about.seed)
         drawn = self.data.draw(random, max(about.batch, 2) if self._norms else about.batch)
         most = max(1, len(drawn) // _NORM_BATCH_MIN) if self._norms else len(drawn)
         return map(self._backward, np.array_split(drawn, min(about.micro_batches, most)))
 
     def _backward(self, indices: Array) -> Part:
         self._model.zero_grad(set_to_none=True)
-        value = self._loss_of(*self.data.forward(self._model, indices))
+        value = self._loss_of(self.data, indices)[0]
         value.backward()
         return Part(self.weights.gradient(), float(value.detach()), len(indices))
 
-    def _loss_of(self, outputs: Any, targets: Any) -> torch.Tensor:
+    def _loss_option(self, name: str, default: Any) -> Any:
+        """An attribute of a loss module, or a keyword of a functools.partial."""
+        return getattr(self._loss, "keywords", {}).get(name, getattr(self._loss, name, default))
+
+    def _loss_of(self, samples: _Samples, indices: Array) -> Tuple[torch.Tensor, Any, Any]:
+        """The mean loss of these samples, their outputs, and their targets."""
+        outputs, targets = samples.forward(self._model, indices)
         function = self._loss.func if isinstance(self._loss, functools.partial) else self._loss
         takes_tensor = (getattr(function, "__module__", None) or "").startswith("torch.nn.")
-        value = self._loss(_main_output(outputs) if takes_tensor else outputs, targets)
+        value = self._loss(_widened(_main_output(outputs) if takes_tensor else outputs, targets), targets)
         if value is None:
             _refuse("the loss is None; to compute it in forward(), take the targets there as `labels`")
-        return value
+        if not self._torch.is_tensor(value) or value.numel() != 1:
+            _refuse("the loss must be a tensor with one number; return the mean over the batch")
+        is_sum = self._loss_option("reduction", None) == "sum"
+        return value / len(indices) if is_sum else value, outputs, targets
 
     def evaluate(self, parameters: Array) -> Score:
         """Loss and, for classes, correct answers on the held-out samples."""
@@ -502,17 +613,54 @@ class _Learner:
         self._use_merged()
         count, total = len(self.held_out), 0.0
         batch = max(self._batch, _NORM_BATCH_MIN) if self._norms else self._batch
-        ignored = getattr(self._loss, "ignore_index", -100)
-        accuracy = _Accuracy(getattr(self._loss, "keywords", {}).get("ignore_index", ignored))
-        with _keeping_modes(self._model), self._torch.no_grad():
-            self._model.eval()
+        accuracy = _Accuracy(self._loss_option("ignore_index", -100))
+        with self.keeping_state(), self._torch.no_grad():
             for part in np.array_split(np.arange(count), math.ceil(count / batch)):
-                outputs, targets = self.held_out.forward(self._model, part)
-                loss = float(self._loss_of(outputs, targets))
-                total += loss * len(part)
-                accuracy.add(_main_output(outputs), targets, loss)
+                self._eval_mode()
+                value, outputs, targets = self._loss_of(self.held_out, part)
+                if self._loss_modules:  # Its predictions need eval mode, which it may not support.
+                    with suppress(Exception):
+                        outputs = self.held_out.forward(self._model.eval(), part)[0]
+                total += float(value) * len(part)
+                accuracy.add(_main_output(outputs), targets, float(value))
         share = accuracy.share()
         return Score(total / count, count, None if share is None else round(share * count))
+
+
+def _seed(seed: int) -> None:
+    """Data sets may augment with any of these, so the workers of a DataLoader seed them too."""
+    import torch
+    for set_seed in torch.manual_seed, np.random.seed, seed_python:
+        set_seed(seed & 0x7FFFFFFF)
+
+
+def _sources_of(values: Any) -> dict[int, torch.Tensor]:
+    """The tensors to which the gradient of these values would flow, by their id."""
+    tensors = [value for value in _leaves(values) if getattr(value, "requires_grad", False)]
+    found = {id(tensor): tensor for tensor in tensors if tensor.grad_fn is None}
+    nodes, seen = [tensor.grad_fn for tensor in tensors], set()
+    while nodes:
+        node = nodes.pop()
+        if node is not None and node not in seen:
+            seen.add(node)
+            nodes += [earlier for earlier, _ in node.next_functions]
+            if hasattr(node, "variable"):
+                found[id(node.variable)] = node.variable
+    return found
+
+
+def _names_in(loss: Any) -> dict[int, str]:
+    """The names of the objects that a loss refers to, and of their parameters, by their id."""
+    import torch
+    objects = {"loss": getattr(loss, "__self__", loss), **getattr(loss, "keywords", {})}
+    if inspect.isfunction(loss):
+        variables = inspect.getclosurevars(loss)
+        objects.update({**variables.globals, **variables.nonlocals})
+    names = {id(value): name for name, value in objects.items()}
+    for name, value in objects.items():
+        if isinstance(value, torch.nn.Module):
+            names.update((id(p), path) for path, p in value.named_parameters(name))
+    return names
 
 
 class _Weights:
@@ -587,7 +735,7 @@ class _Weights:
 
 def _array(tensor: torch.Tensor) -> Array:
     """The values as a dense array; float16 and bfloat16 become float32."""
-    tensor = (tensor.to_dense() if tensor.is_sparse else tensor).detach().cpu()
+    tensor = (tensor.to_dense() if tensor.is_sparse else tensor).detach().cpu().resolve_conj()
     short = tensor.is_floating_point() and tensor.element_size() < 4
     return (tensor.float() if short else tensor).numpy()
 
@@ -610,22 +758,31 @@ def _plain(name: str) -> str:
 def _trained(model: torch.nn.Module) -> dict[str, torch.Tensor]:
     if _is_lazy(model):
         _refuse("the model has lazy layers without a size; call it once with a batch first")
-    return {_plain(name): p for name, p in model.named_parameters() if p.requires_grad}
+    trained = {_plain(name): p for name, p in model.named_parameters() if p.requires_grad}
+    complex_ones = [name for name, p in trained.items() if p.is_complex()]
+    if complex_ones:
+        _refuse(f"complex parameters cannot be trained: {_listed(complex_ones)}. Store them as "
+                "torch.view_as_real(values), and use torch.view_as_complex() in forward()")
+    return dict(trained)
 
 
 def _is_lazy(model: torch.nn.Module) -> bool:
-    import torch
-    return any(isinstance(p, torch.nn.UninitializedParameter) for p in model.parameters())
+    from torch.nn.parameter import is_lazy
+    return any(map(is_lazy, (*model.parameters(), *model.buffers())))
 
 
 def _materialise(model: torch.nn.Module, data: _Samples) -> None:
-    """Gives lazy layers their size."""
+    """Gives lazy layers their size, and refuses what cannot be trained at all."""
     if len(data) == 0:
         _refuse("the data set is empty")
-    if _is_lazy(model):
-        with _keeping_modes(model):
+    with _keeping_modes(model):
+        try:
             model.eval()
-            data.forward(model, np.arange(min(2, len(data))))
+        except NotImplementedError:
+            _refuse("the model has no train and eval modes, as after torch.export; train the module "
+                    "that it was exported from, and export that afterwards")
+        if _is_lazy(model):
+            data.forward(model, data.first_two())
 
 
 def _frozen_modules(model: torch.nn.Module) -> set[torch.nn.Module]:
@@ -768,6 +925,167 @@ def _in_float64(model: torch.nn.Module) -> Iterator[None]:
             tensor.data, tensor.grad = values, gradient
 
 
+# --- PyTorch: the rest of the state_dict ----------------------------------------------------------
+
+_SAVED_VALUES_MAX = 500_000
+_TENSORS_BYTES_MAX = 3 << 20  # of a `tensors` message, in which each tensor counts a little more
+_TENSOR_OVERHEAD = 256
+
+
+class _Untrained:
+    """The entries of a state_dict besides the trained parameters and BatchNorm's statistics.
+
+    Those in `saved` go into the model file. The others are too large for it, or no plain tensors.
+    They must never change, and the file has their digest.
+    """
+
+    def __init__(self, model: torch.nn.Module) -> None:
+        self._model = model
+        entries = _untrained_entries(model)
+        #: By name: the values from before the training.
+        self.saved = {name: _array(entries[name]).copy() for name in _names_to_save(model, entries)}
+        self._digests = {name: _digest_of(value) for name, value in entries.items()
+                         if name not in self.saved}
+        self.changing: set[str] = set()  #: those of `saved` that are known to change
+
+    def note_changes(self) -> None:
+        """Adds to `changing`. Refuses a change that the model file could not hold."""
+        entries = _untrained_entries(self._model)
+        others = [name for name in entries if name not in self.saved]
+        new = [name for name in others if name not in self._digests]
+        if new:
+            _refuse(f"the state_dict gets these entries only in training: {_listed(new)}. A new model "
+                    "could not load them, so create them in __init__()")
+        changed = [name for name in others if _digest_of(entries[name]) != self._digests[name]]
+        if changed:
+            _refuse(f"these entries of the state_dict change in training: {_listed(changed)}. The model "
+                    f"file holds only dense tensors with up to {_SAVED_VALUES_MAX:,} values in all "
+                    "besides the trained parameters. Make them buffers of that size; if predictions "
+                    "do not need them, register them with persistent=False")
+        self.changing.update(name for name, values in self.saved.items()
+                             if not _are_same(_array(entries[name]), values))
+
+
+def _state(model: torch.nn.Module) -> dict[str, Any]:
+    """The state_dict with each tensor once. BatchNorm's counter is left out: no output needs it."""
+    import torch
+    entries, state, seen = model.state_dict(keep_vars=True), {}, set()
+    for name, value in entries.items():
+        is_counter = (name.endswith("num_batches_tracked")
+                      and name.replace("num_batches_tracked", "running_mean") in entries)
+        if not is_counter and not (torch.is_tensor(value) and id(value) in seen):
+            state[_plain(name)] = value
+        seen.add(id(value))
+    return state
+
+
+def _untrained_entries(model: torch.nn.Module) -> dict[str, Any]:
+    merged = set(map(id, (*_trained(model).values(), *_statistics(model).values())))
+    return {name: value for name, value in _state(model).items() if id(value) not in merged}
+
+
+def _names_to_save(model: torch.nn.Module, entries: Mapping[str, Any]) -> list[str]:
+    """The dense parameters and buffers, without the largest ones if there are too many values.
+    The frozen part counts as one, because a piece of a backbone would be of no use."""
+    import torch
+    own = set(map(id, (*model.parameters(), *model.buffers())))
+    frozen = set(map(id, model.parameters())) | {
+        id(getattr(module, kind)) for module in model.modules() if _is_norm(module) for kind in _STATISTICS}
+    groups: dict[str, dict[str, torch.Tensor]] = {}
+    for name, value in entries.items():
+        if (id(value) in own and value.layout == torch.strided and not value.is_quantized
+                and _array(value.new_empty(0)).dtype in _DTYPE_NAMES):
+            groups.setdefault("" if id(value) in frozen else name, {})[name] = value
+
+    def size(name: str, tensor: torch.Tensor, value_bytes: int) -> int:
+        return _TENSOR_OVERHEAD + len(name.encode()) + 4 * tensor.ndim + value_bytes * tensor.numel()
+
+    room = (_TENSORS_BYTES_MAX - sum(size(name, p, 0) for name, p in _trained(model).items())
+            - sum(size(name, buffer, 4) for name, buffer in _statistics(model).items()))
+    values = _SAVED_VALUES_MAX
+    chosen: set[str] = set()
+    for group in sorted(groups.values(), key=lambda group: sum(t.numel() for t in group.values())):
+        values -= sum(tensor.numel() for tensor in group.values())
+        room -= sum(size(name, t, _array(t.new_empty(0)).itemsize) for name, t in group.items())
+        if values >= 0 and room >= 0:
+            chosen.update(group)
+    return [name for name in entries if name in chosen]
+
+
+def _digest_of(value: Any) -> bytes:
+    """Of the contents of an entry of a state_dict. Wider floats with the same values give the same."""
+    import torch
+    digest = hashlib.sha256()
+
+    def add(item: Any) -> None:
+        if isinstance(item, Mapping):
+            add(sorted(item.items(), key=lambda pair: repr(pair[0])))
+        elif isinstance(item, (tuple, list)):
+            for part in item:
+                add(part)
+        elif torch.is_tensor(item) and item.is_quantized:
+            add(item.dequantize())
+        elif torch.is_tensor(item) and item.layout != torch.strided:
+            sparse = (item if item.is_sparse else item.to_sparse_coo()).coalesce()
+            add((sparse.indices(), sparse.values()))
+        elif torch.is_tensor(item) or isinstance(item, np.ndarray):
+            values = (item if isinstance(item, np.ndarray) else _array(item)).ravel()
+            for piece in np.array_split(values, 1 + values.size // (1 << 18)):
+                digest.update((piece.astype("<f8") if piece.dtype.kind == "f" else piece).tobytes())
+        elif isinstance(item, torch.ScriptObject):  # the packed weights of a quantised layer
+            add(item.__getstate__())
+        elif type(item).__repr__ is object.__repr__:  # which would show an address
+            add(getattr(item, "__dict__", None))
+        else:
+            digest.update(repr(item).encode() + b",")
+
+    add(value)
+    return digest.digest()
+
+
+def _are_same(one: Array, other: Array) -> bool:
+    return one.shape == other.shape and one.tobytes() == other.tobytes()
+
+
+def _replace(tensor: torch.Tensor, values: Array) -> None:
+    """Sets an untrained tensor. A buffer may get another shape, as those of quantisation do."""
+    import torch
+    if _are_same(_array(tensor), values):
+        return
+    new = torch.from_numpy(values.copy())
+    same_kind = new.is_floating_point() == tensor.is_floating_point()
+    # No copy into the old values, which may be a view of another tensor.
+    tensor.data = new.to(tensor.device, tensor.dtype if same_kind else new.dtype)
+    torch.clear_autocast_cache()
+
+
+def _set_values(model: torch.nn.Module, values: Mapping[str, Array]) -> None:
+    state = _state(model) if values else {}  # anew, because forward() may assign to a buffer
+    for name in values:
+        _replace(state[name], values[name])
+
+
+@contextmanager
+def _keeping_values(model: torch.nn.Module, names: Iterable[str]) -> Iterator[None]:
+    """Restores these entries of the state_dict."""
+    state = _state(model)
+    before = {name: _array(state[name]).copy() for name in names if name in state}
+    try:
+        yield
+    finally:
+        _set_values(model, before)
+
+
+def _hidden_tensors(model: torch.nn.Module) -> dict[str, Tuple[torch.nn.Module, str]]:
+    """The module and the attribute of each tensor that the state_dict lacks."""
+    import torch
+    known = set(map(id, model.state_dict(keep_vars=True).values()))
+    return {_plain(f"{prefix}.{name}".lstrip(".")): (module, name)
+            for prefix, module in model.named_modules()
+            for name, value in (*vars(module).items(), *module.named_buffers(recurse=False))
+            if torch.is_tensor(value) and id(value) not in known}
+
+
 # --- PyTorch: data --------------------------------------------------------------------------------
 
 _TARGET_KEYS = ("label", "labels", "target", "targets", "y")
@@ -784,17 +1102,20 @@ class _Samples:
         self._chances: Optional[Array] = None
         self._arguments: Optional[list[inspect.Parameter]] = None
         self.target_argument: Optional[str] = None  # the argument of forward() that gets the targets
+        self._lists_samples: Optional[bool] = None  # whether a batch's inputs are a list of samples
+        self._read_batch: Optional[Callable[[list[int]], Any]] = None
         sampler: Any = None
         if isinstance(data, utils.DataLoader):
             if data.batch_sampler is None:
                 _refuse("the DataLoader has batch_size=None; give a data set of single samples")
             sampler = getattr(data.batch_sampler, "sampler", None)
             if sampler is None:
-                sampler = [index for batch in data.batch_sampler for index in batch]
+                sampler = data.batch_sampler
             _initialise_worker(data)
             data, self._collate = data.dataset, data.collate_fn
+            self._read_batch = getattr(data, "__getitems__", None)
         if isinstance(data, utils.IterableDataset) or not hasattr(data, "__getitem__"):
-            data, sampler = _read_stream(data), None
+            data, sampler, self._read_batch = _read_stream(data), None, None
         self._in_columns = _are_columns(data)
         self._data = _map(_as_column, data) if self._in_columns else data
         sizes = [len(column) for column in _leaves(self._data)] if self._in_columns else [len(data)]
@@ -802,15 +1123,22 @@ class _Samples:
             if size != sizes[-1]:
                 _refuse(f"there are {size} inputs and {sizes[-1]} targets")
         self._indices = np.arange(sizes[0])
-        if isinstance(sampler, utils.WeightedRandomSampler):
+        draws = getattr(type(sampler), "__iter__", None)  # A subclass may draw in its own way.
+        if draws is utils.WeightedRandomSampler.__iter__:
             weights = _array(sampler.weights)
             self._indices = np.flatnonzero(weights)
             self._chances = weights[self._indices] / weights.sum()
-        elif sampler is not None and not isinstance(sampler, utils.RandomSampler):
-            self._indices = np.sort([int(index) for index in sampler])
+        elif draws is utils.RandomSampler.__iter__:
+            self._indices = np.arange(len(sampler.data_source))
+        elif sampler is not None:
+            self._indices = _rows_of(sampler, sizes[0])
 
     def __len__(self) -> int:
         return len(self._indices)
+
+    def first_two(self) -> Array:
+        """The samples for a trial of the model."""
+        return np.arange(min(2, len(self)))
 
     def draw(self, random: np.random.Generator, count: int) -> Array:
         """Up to `count` samples at random."""
@@ -823,16 +1151,19 @@ class _Samples:
         import torch
         torch.manual_seed(0)  # for data sets with augmentation
         digest = hashlib.sha256(str(len(self)).encode())
-        for leaf in _leaves(self._batch(np.linspace(0, len(self) - 1, 16).astype(int))):
+        for leaf in _leaves(self.batch(np.linspace(0, len(self) - 1, 16).astype(int))):
             if torch.is_tensor(leaf):
                 digest.update(_array(leaf).tobytes())
         random = np.random.default_rng(list(digest.digest()))
         return self.draw(random, min(count, len(self) - len(self) // 8))
 
-    def _batch(self, indices: Array) -> Any:
+    def batch(self, indices: Array) -> Any:
+        """These samples, as a DataLoader would yield them."""
         chosen = self._indices[indices]
         if self._in_columns:
             return _map(lambda column: _as_tensor(column[chosen]), self._data)
+        if self._read_batch:
+            return self._collate(self._read_batch(chosen.tolist()))
         return self._collate([self._data[int(index)] for index in chosen])
 
     def argument_for_targets(self, model: torch.nn.Module) -> Optional[str]:
@@ -843,22 +1174,48 @@ class _Samples:
         return named[-1] if named else (self._target or "labels") if takes_any else None
 
     def forward(self, model: torch.nn.Module, indices: Array) -> Tuple[Any, Any]:
-        """The model's outputs for these samples, and their targets."""
-        import torch
-        own = next((p for p in model.parameters() if p.requires_grad), next(model.parameters()))
+        """The model's outputs for these samples, and their targets.
 
-        def convert(value: Any, integers: Optional[torch.dtype] = None) -> Any:
+        Inputs get the type of the model's first parameter. Targets become float32 if they are
+        wider than the outputs, but never less.
+        """
+        import torch
+        first = next(p for p in model.parameters() if p.is_floating_point())
+
+        def as_input(value: Any) -> Any:
             if not torch.is_tensor(value):
                 return value
-            return value.to(own.device, own.dtype if value.is_floating_point() else
-                            None if value.dtype == torch.bool or value.is_complex() else integers)
+            return value.to(first.device, first.dtype if value.is_floating_point() else None)
+
+        def as_target(least: torch.dtype, value: Any) -> Any:
+            if not torch.is_tensor(value):
+                return value
+            if value.is_floating_point():
+                own = torch.float32 if value.dtype == torch.float64 else value.dtype
+                return value.to(first.device, torch.promote_types(own, least))
+            is_integer = value.dtype != torch.bool and not value.is_complex()
+            return value.to(first.device, torch.int64 if is_integer else None)
 
         if self._arguments is None:
             self._arguments = _arguments_of(model)
-        inputs, targets = self._split(self._batch(indices))
-        targets = _map(lambda value: convert(value, torch.int64), targets)
-        more = {self.target_argument: targets} if self.target_argument else {}
-        return _call(model, self._arguments, _map(convert, inputs), more), targets
+        inputs, targets = self._split(self.batch(indices))
+        more = ({self.target_argument: _map(functools.partial(as_target, first.dtype), targets)}
+                if self.target_argument else {})
+        if self._is_list_of_samples(inputs, indices):
+            outputs = model(_map(as_input, inputs), **more)
+        else:
+            outputs = _call(model, self._arguments, _map(as_input, inputs), more)
+        widest = functools.reduce(torch.promote_types, _float_types(outputs), first.dtype)
+        return outputs, _map(functools.partial(as_target, widest), targets)
+
+    def _is_list_of_samples(self, inputs: Any, indices: Array) -> bool:
+        """A detector takes one list of pictures. Unlike a list of arguments, it grows with the batch."""
+        if type(inputs) not in (tuple, list) or len(inputs) != len(indices):
+            return False
+        if self._lists_samples is None:
+            longer = self._split(self.batch(np.append(indices, indices[0])))[0]
+            self._lists_samples = len(longer) > len(inputs)
+        return self._lists_samples
 
     def _split(self, batch: Any) -> Tuple[Any, Any]:
         if isinstance(batch, Mapping):
@@ -870,6 +1227,39 @@ class _Samples:
             _refuse("a sample must be (input, target), (input, ..., target) or a dict; "
                     "for an autoencoder, give (input, input)")
         return (batch[0] if len(batch) == 2 else batch[:-1]), batch[-1]
+
+
+def _rows_of(sampler: Iterable[Any], size: int) -> Array:
+    """The rows of one pass of a sampler or batch sampler, which must be the same in each pass."""
+    most = 100 * size + 10_000
+
+    def one_pass() -> list[int]:
+        rows = (int(row) for drawn in sampler for row in np.ravel(drawn))
+        return sorted(itertools.islice(rows, most))
+
+    first, second = one_pass(), one_pass()
+    if len(first) == most or (second and set(second) != set(first)):
+        _refuse(f"the sampler {type(sampler).__name__} draws other rows in each pass, or never ends, but "
+                "Signet draws the batches itself; give the rows' chances to a WeightedRandomSampler, "
+                "or use a plain DataLoader")
+    return np.array(first, np.int64)
+
+
+def _float_types(values: Any) -> list[torch.dtype]:
+    import torch
+    return [leaf.dtype for leaf in _leaves(values) if torch.is_tensor(leaf) and leaf.is_floating_point()]
+
+
+def _widened(outputs: Any, targets: Any) -> Any:
+    """Outputs that are at least as precise as the targets, because a loss may need one type."""
+    import torch
+    if type(outputs) is dict:
+        return {key: _widened(value, targets) for key, value in outputs.items()}
+    if type(outputs) in (tuple, list):
+        return type(outputs)(_widened(value, targets) for value in outputs)
+    if not torch.is_tensor(outputs) or not outputs.is_floating_point():
+        return outputs
+    return outputs.to(functools.reduce(torch.promote_types, _float_types(targets), outputs.dtype))
 
 
 def _map(function: Callable[[Any], Any], value: Any) -> Any:
@@ -942,8 +1332,11 @@ def _initialise_worker(loader: Any) -> None:
     if loader.worker_init_fn is None or loader.num_workers == 0:
         return
     # PyTorch has no public way to set what get_worker_info() returns.
-    worker._worker_info = SimpleNamespace(id=0, num_workers=1, seed=torch.initial_seed(),
-                                          dataset=loader.dataset)
+    seed = torch.initial_seed()
+    generators = SimpleNamespace(random_generator=Random(seed), numpy_generator=np.random.default_rng(seed),
+                                 torch_generator=torch.default_generator)
+    worker._worker_info = SimpleNamespace(id=0, num_workers=1, seed=seed, dataset=loader.dataset,
+                                          rng=generators, worker_method="multiprocessing")
     try:
         loader.worker_init_fn(0)
     finally:
@@ -967,7 +1360,11 @@ def _arguments_of(model: torch.nn.Module) -> list[inspect.Parameter]:
     if hasattr(forward, "schema"):  # TorchScript
         return [inspect.Parameter(argument.name, inspect.Parameter.POSITIONAL_OR_KEYWORD)
                 for argument in forward.schema.arguments[1:]]
-    return list(inspect.signature(forward).parameters.values())
+    options: dict[str, Any] = {}
+    if sys.version_info >= (3, 14):  # which would evaluate types that only a type checker imports
+        from annotationlib import Format
+        options["annotation_format"] = Format.FORWARDREF
+    return list(inspect.signature(forward, **options).parameters.values())
 
 
 def _call(model: torch.nn.Module, arguments: Sequence[inspect.Parameter], inputs: Any,
@@ -1072,7 +1469,8 @@ class _Accuracy:
 # --- safetensors ----------------------------------------------------------------------------------
 
 _DTYPES = {"F64": "<f8", "F32": "<f4", "F16": "<f2", "BF16": "<u2", "I64": "<i8", "I32": "<i4",
-           "I16": "<i2", "I8": "i1", "U8": "u1", "BOOL": "?"}
+           "I16": "<i2", "I8": "i1", "U8": "u1", "BOOL": "?", "C64": "<c8"}
+_DTYPE_NAMES = {np.dtype(code): name for name, code in _DTYPES.items() if not name.endswith("F16")}
 
 
 def save(model: Union[torch.nn.Module, Array], path: str) -> int:

@@ -2,6 +2,7 @@
 
 import copy
 import functools
+import itertools
 import os
 import random
 import sys
@@ -129,6 +130,8 @@ class Modules(unittest.TestCase):
     def test_a_loader_with_workers_is_initialised_as_one_of_them(self):
         def open_rows(worker):
             info = D.get_worker_info()
+            self.assertEqual(info.worker_method, "multiprocessing")
+            self.assertIsInstance(info.rng.torch_generator, torch.Generator)
             info.dataset.tensors = X[worker::info.num_workers], Y
 
         model = nn.Linear(5, 2)
@@ -265,6 +268,169 @@ class Modules(unittest.TestCase):
                     signet.load(file.name, model)
                 signet.load(file.name, model, data=(X + 9, Y))
                 torch.testing.assert_close(model.running_mean, X.mean(0) + 9, rtol=0, atol=0.3)
+
+
+class Precision(unittest.TestCase):
+    def test_a_half_model_does_not_round_its_targets(self):
+        model, targets = nn.Linear(5, 1).bfloat16(), 1013 + X[:, :1]
+        expected = F.mse_loss(model(X.bfloat16()).float(), targets).item()
+        for loss in F.mse_loss, lambda outputs, wanted: F.mse_loss(outputs, wanted):
+            for data in (X, targets), (X.double(), targets.double()):
+                learner = learner_of(model, data, loss)
+                self.assertAlmostEqual(learner.evaluate(learner.weights.get()).loss / expected, 1, 6)
+                self.assertGreater(gradient_of(model, data, loss).norm(), 0)
+
+    def test_inputs_follow_a_frozen_first_layer_and_targets_the_outputs(self):
+        def loss(outputs, targets):
+            seen.add((outputs.dtype, targets.dtype))
+            return F.mse_loss(outputs, targets)
+
+        for first, last in (torch.bfloat16, torch.float32), (torch.float32, torch.float64):
+            model = nn.Sequential(nn.Linear(5, 4).to(first).requires_grad_(False), nn.Linear(4, 5).to(last))
+            seen = set()
+            model[0].register_forward_hook(lambda _, inputs, outputs, last=last: outputs.to(last))
+            self.assertGreater(gradient_of(model, (X, X.double()), loss).norm(), 0)
+            self.assertEqual(seen, {(last, last)})
+
+
+class Detector(nn.Linear):
+    """Takes a list of samples. Returns losses in train mode, and predictions otherwise."""
+
+    def forward(self, pictures, targets=None):
+        scores = super().forward(torch.stack(list(pictures)))
+        return {"classes": F.cross_entropy(scores, targets)} if self.training else scores
+
+
+class Outer(nn.Sequential):
+    def forward(self, pictures, targets=None):
+        return self[1]([self[0](picture) for picture in pictures], targets)
+
+
+class PlainLoop(unittest.TestCase):
+    def test_a_model_may_give_its_loss_only_in_train_mode(self):
+        def loss(losses, _):
+            return sum(losses.values())
+
+        detector = Detector(5, 2)
+        lists = D.DataLoader(range(40), collate_fn=lambda at: (tuple(X[at]), Y[at]))
+        logits = F.linear(X, *detector.parameters()).detach()
+        for data in (X, Y), lists:
+            torch.testing.assert_close(gradient_of(detector, data, loss), plain_gradient(detector))
+            for model in detector, Outer(nn.Dropout(), detector):
+                learner = learner_of(model, data, loss)
+                score = learner.evaluate(learner.weights.get())
+                self.assertAlmostEqual(score.loss, F.cross_entropy(logits, Y).item(), 5)
+                self.assertEqual(score.correct, (logits.argmax(1) == Y).sum())
+
+    def test_a_data_set_may_read_whole_batches(self):
+        class Batches(D.TensorDataset):
+            def __getitems__(self, rows):
+                return {"x": X[rows], "y": Y[rows]}
+
+        model = nn.Linear(5, 2)
+        loader = D.DataLoader(Batches(X * 0, Y), collate_fn=lambda batch: batch)
+        torch.testing.assert_close(gradient_of(model, loader), plain_gradient(model))
+
+    def test_a_summed_loss_counts_as_its_mean(self):
+        model = nn.Linear(5, 2)
+        for loss in nn.CrossEntropyLoss(reduction="sum"), functools.partial(F.cross_entropy, reduction="sum"):
+            learner = learner_of(model, (X, Y), loss)
+            self.assertAlmostEqual(learner.evaluate(learner.weights.get()).loss, F.cross_entropy(model(X), Y).item(), 5)
+            torch.testing.assert_close(gradient_of(model, (X, Y), loss), plain_gradient(model))
+
+    def test_a_layer_may_have_only_lazy_buffers(self):
+        model = nn.Sequential(nn.LazyBatchNorm1d(affine=False), nn.Linear(5, 2))
+        self.assertGreater(gradient_of(model, (X, Y)).norm(), 0)
+
+    @unittest.skipIf(sys.version_info < (3, 14), "earlier versions evaluate annotations at once")
+    def test_forward_may_name_types_that_are_not_imported(self):
+        class Typed(nn.Linear):
+            def forward(self, inputs: Unknown):  # type: ignore[name-defined]  # noqa: F821
+                return super().forward(inputs)
+
+        model = Typed(5, 2)
+        torch.testing.assert_close(gradient_of(model, (X, Y)), plain_gradient(model))
+
+    def test_check_accepts_spectral_normalisation_and_still_finds_a_fault(self):
+        for norm in nn.utils.spectral_norm, nn.utils.parametrizations.spectral_norm:
+            model = nn.Sequential(norm(nn.Linear(5, 9)), nn.Tanh(), nn.Linear(9, 2))
+            before = copy.deepcopy(model.state_dict())
+            self.assertLess(signet.check(model, F.cross_entropy, (X, Y), coordinates=20), 1e-4)
+            torch.testing.assert_close(model.state_dict(), before, rtol=0, atol=0)
+            model[1].register_forward_hook(lambda module, inputs, output: output.detach())
+            self.assertGreater(signet.check(model, F.cross_entropy, (X, Y), coordinates=20), 0.01)
+
+
+class Refusals(unittest.TestCase):
+    def refused(self, pattern, model, loss=F.cross_entropy, data=(X, Y)):
+        for call, own in (signet.check, copy.deepcopy(model)), (functools.partial(signet.train, rounds=0), model):
+            with self.assertRaisesRegex(ValueError, pattern):
+                call(own, loss, data)
+
+    def test_parameters_of_the_loss_are_named(self):
+        class Head(nn.Linear):
+            def forward(self, features, targets):
+                return F.cross_entropy(super().forward(features), targets)
+
+        model, head, scale = nn.Linear(5, 3), Head(3, 2), torch.ones(1, requires_grad=True)
+        self.refused(r"not the model's: .*loss\.weight.*model\.loss = loss", model, head)
+        self.refused(r"head\.bias", model, lambda outputs, targets: head(outputs, targets))
+        self.refused(": scale", model, lambda outputs, targets: F.cross_entropy(scale * outputs, targets))
+        model.loss = head
+        self.assertTrue(gradient_of(model, (X, Y), head)[-8:].all())
+        frozen = Head(3, 2).requires_grad_(False)
+        self.assertGreater(gradient_of(nn.Linear(5, 3), (X.clone().requires_grad_(), Y), frozen).norm(), 0)
+
+    def test_complex_parameters_are_named(self):
+        model = nn.Linear(5, 2)
+        model.gains = nn.Parameter(torch.randn(3, dtype=torch.cfloat))
+        self.refused("complex .*: gains.*view_as_real", model)
+        with self.assertRaisesRegex(ValueError, "gains"):
+            signet.save(model, os.devnull)
+
+    def test_a_sampler_must_draw_the_same_rows_in_each_pass(self):
+        class Half(D.RandomSampler):
+            def __iter__(self):
+                return iter(torch.randperm(40)[:20].tolist())
+
+        class Batches:
+            def __iter__(self):
+                return iter(torch.randint(40, (5, 4)).tolist())
+
+        rows, model = D.TensorDataset(X, Y), nn.Linear(5, 2)
+        for name, options in (("Half", {"sampler": Half(rows)}), ("Batches", {"batch_sampler": Batches()}),
+                              ("cycle", {"sampler": itertools.cycle(range(40))})):
+            self.refused(f"sampler {name} .*WeightedRandomSampler", model, data=D.DataLoader(rows, **options))
+        weighted = signet._Samples(D.DataLoader(rows, sampler=D.WeightedRandomSampler(Y.double(), 5)))
+        self.assertEqual(weighted.batch(weighted.draw(signet.np.random.default_rng(1), 9))[1].tolist(), [1] * 9)
+
+    def test_a_loss_must_be_one_number(self):
+        with self.assertRaisesRegex(ValueError, "one number; return the mean"):
+            gradient_of(nn.Linear(5, 2), (X, Y), nn.CrossEntropyLoss(reduction="none"))
+
+    @unittest.skipUnless(hasattr(torch, "export"), "this PyTorch cannot export")
+    def test_an_exported_program_gets_a_remedy(self):
+        self.refused("torch.export; train the module", torch.export.export(nn.Linear(5, 2), (X,)).module())
+
+    def test_state_that_a_file_cannot_hold_is_named(self):
+        class Centred(nn.Linear):
+            def forward(self, inputs):
+                if self.training:
+                    self.centre = inputs.mean() + (0 if self.centre is None else self.centre / 2)
+                return super().forward(inputs - (0 if self.centre is None else self.centre.mean()))
+
+        def model_with(centre, **options):
+            model = Centred(5, 2)
+            model.register_buffer("centre", centre, **options)
+            return model
+
+        self.refused("not in its state_dict: centre.*register_buffer", model_with(torch.ones(1), persistent=False))
+        self.refused("only in training: centre.*__init__", model_with(None))
+        self.refused("change in training: centre.*500,000", model_with(torch.ones(500_001)))
+        plain = nn.Linear(5, 2)
+        plain.last = X
+        plain.register_forward_hook(lambda module, inputs, outputs: setattr(module, "last", outputs))
+        torch.testing.assert_close(gradient_of(plain, (X, Y)), plain_gradient(plain))
 
 
 class Seeds(unittest.TestCase):
