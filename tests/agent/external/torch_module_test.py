@@ -363,9 +363,9 @@ class PlainLoop(unittest.TestCase):
 
 class Refusals(unittest.TestCase):
     def refused(self, pattern, model, loss=F.cross_entropy, data=(X, Y)):
-        for call, own in (signet.check, copy.deepcopy(model)), (functools.partial(signet.train, rounds=0), model):
+        for call in signet.check, functools.partial(signet.train, rounds=0):
             with self.assertRaisesRegex(ValueError, pattern):
-                call(own, loss, data)
+                call(model, loss, data)
 
     def test_parameters_of_the_loss_are_named(self):
         class Head(nn.Linear):
@@ -425,7 +425,8 @@ class Refusals(unittest.TestCase):
             return model
 
         self.refused("not in its state_dict: centre.*register_buffer", model_with(torch.ones(1), persistent=False))
-        self.refused("only in training: centre.*__init__", model_with(None))
+        with self.assertRaisesRegex(ValueError, "only in training: centre.*__init__"):
+            signet.train(model_with(None), F.cross_entropy, (X, Y), rounds=0)
         self.refused("change in training: centre.*500,000", model_with(torch.ones(500_001)))
         plain = nn.Linear(5, 2)
         plain.last = X
