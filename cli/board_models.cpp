@@ -42,7 +42,6 @@ std::string state_text(const ModelAnswer& model) {
     case ModelState::Pending: return "run " + model.offered + " is offered";
     case ModelState::Declined: return "declined run " + model.offered;
     case ModelState::Failed: return "failed to take run " + model.offered;
-    case ModelState::OlderAgent: return "older agent";
     case ModelState::OtherData: return "has other data";
     case ModelState::NoFiles: return "saves no models";
     case ModelState::HeldBack: return "run " + model.offered + " is held back";
@@ -93,7 +92,7 @@ std::string report_lines(std::span<const BoardModelsAnswer> boards) {
       text += fmt::format("{}: rows near alarms are left out: {}\n", job, shares);
     if (!names.empty())
       text += fmt::format(
-          "{}: alarms are not reported by {}; an older agent or a board with a privacy budget "
+          "{}: alarms are not reported by {}; a board with a privacy budget "
           "sends no report\n",
           job, names_text(names));
   }
@@ -167,14 +166,10 @@ std::string models_table(std::span<const BoardModelsAnswer> boards, const TextLa
 
 std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::string& id) {
   const std::map<ModelState, std::string> labels{
-      {ModelState::Current, "in use on"},
-      {ModelState::Unchecked, "in use on"},
-      {ModelState::Declined, "declined by"},
-      {ModelState::Failed, "not yet taken by"},
-      {ModelState::Pending, "still offered to"},
-      {ModelState::HeldBack, "held back from"},
-      {ModelState::Private, "received by"},
-      {ModelState::OlderAgent, "not offered to the older agents of"}};
+      {ModelState::Current, "in use on"},        {ModelState::Unchecked, "in use on"},
+      {ModelState::Declined, "declined by"},     {ModelState::Failed, "not yet taken by"},
+      {ModelState::Pending, "still offered to"}, {ModelState::HeldBack, "held back from"},
+      {ModelState::Private, "received by"}};
   std::map<std::string, std::vector<std::string>> names;
   for (const BoardModelsAnswer& board : boards)
     for (const ModelAnswer& model : board.models)

@@ -72,8 +72,6 @@ std::string live_rows(const StatusAnswer& s) {
 
 std::string judged_rows(const StatusAnswer& s) {
   Quality quality = s.quality;
-  // Earlier versions send only `test`, which has no balanced accuracy.
-  if (!quality.score.balanced_accuracy && (s.test.loss || s.test.accuracy)) quality.score = s.test;
   if (s.holdout_boards > 0) quality.worst = {};  // see holdout_rows()
   if (!quality.score.loss && !quality.score.accuracy)
     return table_row(quality.targets.empty() ? "test accuracy" : "test result", "-") +

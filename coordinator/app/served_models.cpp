@@ -53,11 +53,6 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
     const bool is_in = run.participants.contains(agent.name);
     BoardFindings found = agent.findings;
     if (!models.knows(agent.name) || (!is_in && found.attendance.took_part())) continue;
-    // Alarms withhold no run. An agent of 0.10 tells their share only in its report.
-    const bool only_looks_shrunken =
-        found.attendance.absence == Absence::ShrunkenLog &&
-        models.deployments().has_left_out_the_rest(run.status.job, agent.name, found.samples);
-    if (only_looks_shrunken) found.attendance = {};
     // A forecast falls back on the trivial answer by itself.
     if (run.status.quality.is_of_network) found.loses_to_trivial = false;
     // In a classifier, far values may be the very fault that the board needs the model for.

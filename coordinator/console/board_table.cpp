@@ -23,10 +23,6 @@ double badness(const Row& row) {
 
 std::vector<Row> shown_boards(const AdaptedResults& results) {
   std::vector<Row> boards = results.boards;
-  // Older agents send no mean error, and all rows must show the same figure.
-  for (Row& row : boards)
-    if (!results.all.shared.mean_error)
-      row.shared.mean_error = row.adapted.mean_error = std::nullopt;
   if (boards.size() <= kBoardsShown) return boards;
   std::ranges::stable_sort(boards, std::ranges::greater(), badness);
   boards.resize(kBoardsShown);

@@ -10,11 +10,11 @@
 #include "coordinator/control/remarks.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/control/saved_quality.hpp"
+#include "coordinator/control/upgrades.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
 #include "core/job/privacy_plan.hpp"
 #include "core/model/spec.hpp"
-#include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
 
@@ -22,21 +22,6 @@ namespace {
 
 std::optional<double> known(double value) {
   return std::isnan(value) ? std::nullopt : std::optional(value);
-}
-
-/// The saved ending, or one derived from the rounds if a release without endings has continued the
-/// run.
-StoredEnding ending_of(const std::optional<StoredEnding>& saved, const StatusAnswer& answer) {
-  StoredEnding ending = saved.value_or(StoredEnding{});
-  const bool holds =
-      saved && (ending.how == StoredEnding::How::Open || ending.next_round.value == answer.round);
-  if (holds && ending.how == StoredEnding::How::Open)
-    ending.why = "the coordinator was killed, failed, or lost its power";
-  if (holds) return ending;
-  const bool done = answer.round >= answer.rounds;
-  ending.how = done ? StoredEnding::How::Done : StoredEnding::How::Stopped;
-  ending.why = done ? std::to_string(answer.rounds) + " rounds done" : "stopped";
-  return ending;
 }
 
 Status add_last_round(Store& store, StatusAnswer& answer) {
@@ -77,24 +62,10 @@ Status add_evaluation(Store& store, const Job& job, StatusAnswer& answer) {
   return {};
 }
 
-/// For a run that is not done, and for those of releases up to 0.6, which saved no outcome.
-void derive_outcome(const Job& job, StatusAnswer& answer) {
-  const bool offers_best = !answer.best_model.empty() && may_offer_earlier_model(job);
-  answer.offered_model = offers_best ? answer.best_model : answer.model;
-  if (answer.state != RunStatus::Done) return;
-  // The earliest ones saved only the score of the model that they offered.
-  if (offers_best && !answer.quality.is_earlier && !is_useful(answer.quality))
-    if (Quality best = earlier_quality(answer.quality, 0, answer.best); is_useful(best))
-      answer.quality = std::move(best);
-  answer.model_outcome = is_useful(answer.quality) ? ModelOutcome::Useful : ModelOutcome::NotUseful;
-}
-
 /// Keeps the agent's number of samples, which is 0 unless the run has accepted them.
 void restore_findings(const BoardResult& board, AgentAnswer& agent) {
   BoardFindings found = board.findings;
   found.samples = agent.findings.samples;
-  // Releases up to 0.5 saved no reason.
-  if (found.dropped_out && found.attendance.took_part()) found.attendance = {Absence::Off};
   agent.findings = std::move(found);
   agent.remark = board.remark;
 }
@@ -141,9 +112,11 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   answer.agents_known = agents->size();
   const auto saved = store.ending();
   if (!saved) return saved.error();
-  const StoredEnding ending = ending_of(*saved, answer);
+  const StoredEnding ending = upgraded_ending(*saved, answer);
   answer.state = saved_state(ending.how);
-  answer.ended = ending.why;
+  answer.ended = ending.how == StoredEnding::How::Open
+                     ? "the coordinator was killed, failed, or lost its power"
+                     : ending.why;
   answer.model = ending.model;
   const auto results = saved_results(store);
   if (!results) return results.error();
@@ -156,7 +129,11 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
     answer.offered_model = then.offered_model;
     if (answer.state == RunStatus::Done) answer.model_outcome = then.model_outcome;
   }
-  if (answer.model_outcome == ModelOutcome::None) derive_outcome(*job, answer);
+  if (answer.model_outcome == ModelOutcome::None) {
+    const bool offers_best = !answer.best_model.empty() && may_offer_earlier_model(*job);
+    answer.offered_model = offers_best ? answer.best_model : answer.model;
+  }
+  upgrade_outcome(answer);
   return answer;
 }
 

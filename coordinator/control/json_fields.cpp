@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/predict/evaluation/verdict.hpp"
-#include "core/wire/released_reasons.hpp"
 
 namespace signet {
 
@@ -106,8 +105,6 @@ bool from_json_value(const Json& json, ColumnDifference& value) {
 bool from_json_value(const Json& json, BoardResult& value) {
   FieldReader reader{json, ""};
   each_board_result_field(value, reader);
-  if (Attendance& attendance = value.findings.attendance; !json.contains("hindrance"))
-    attendance.hindrance = hindrance_of_released(attendance.detail);
   return reader.wrong.empty();
 }
 

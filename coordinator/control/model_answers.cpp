@@ -105,11 +105,7 @@ void set_outcome(const BoardModel& model, ModelAnswer& answer) {
 
 void set_unanswered(ModelSupport support, ModelAnswer& answer) {
   answer.state = ModelState::Pending;
-  if (support == ModelSupport::Older) {
-    answer.state = ModelState::OlderAgent;
-    answer.reason =
-        "its agent is old and uses each run's last model without checking it; update the agent";
-  } else if (support == ModelSupport::NoFiles) {
+  if (support == ModelSupport::NoFiles) {
     answer.state = ModelState::NoFiles;
     answer.reason = "its agent saves no models, because model.every_s is 0";
   }
@@ -180,7 +176,6 @@ std::vector<Problem> problems_of(const ModelAnswer& model) {
   const bool stays_behind = model.declines >= kDeclinesMin && !model.is_rollback;
   if (stays_behind && !model.run.empty() && model.state != ModelState::OtherData)
     problems.push_back(Problem::Declined);
-  if (model.state == ModelState::OlderAgent) problems.push_back(Problem::OlderAgent);
   if (model.loses_to_trivial || (model.live_error && model.live_trivial_error &&
                                  is_higher(*model.live_error, *model.live_trivial_error)))
     problems.push_back(Problem::Inaccurate);

@@ -17,7 +17,7 @@ Json order_head(const char* ask) {
   return Json{{"version", kControlProtocol}, {"ask", ask}};
 }
 
-/// Optional in orders and answers, because version 0.2 does not have these fields.
+/// Optional in orders and answers.
 template <typename Token, typename Visit>
 void each_limit_field(Token& token, Visit&& visit) {
   visit.later("uses", token.uses);

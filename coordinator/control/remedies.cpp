@@ -228,10 +228,6 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
       return {"the model has not arrived: " + names, on + "run",
               "sudo systemctl restart signet-agent"};
     case Problem::Declined: return of_declined(affected, job);
-    case Problem::OlderAgent:
-      return {"an agent that does not check models: " + names,
-              on + "install a newer package of signet-agent. If it comes from a repository, run",
-              "sudo apt-get update && sudo apt-get install --only-upgrade signet-agent"};
     case Problem::Inaccurate:
       return {"worse than the trivial answer: " + names,
               "Correct wrong values or labels in the log of " +

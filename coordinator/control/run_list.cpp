@@ -5,6 +5,7 @@
 
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/control/upgrades.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
@@ -94,7 +95,8 @@ Bytes pack_results(const SavedResults& results) {
 Result<SavedResults> unpack_results(ByteView saved) {
   SavedResults results;
   if (saved.empty()) return results;
-  const Json json = parse_json(to_text(saved));
+  Json json = parse_json(to_text(saved));
+  upgrade_results(json);
   FieldReader reader{json, ""};
   reader("time", results.time);
   reader("boards", results.boards);

@@ -213,9 +213,9 @@ Result<Forgotten> read_forgotten(std::string_view answer) {
   reader.later("classes", forgotten.classes);
   reader.later("withheld", forgotten.withheld);
   reader.later("losses", forgotten.losses);
-  forgotten.losses.resize(forgotten.withheld.size(), "what that run lacks");  // of version 0.6
   reader.later("may_lose_classes", forgotten.may_lose_classes);
   if (!reader.wrong.empty()) return no_answer("\"" + reader.wrong + "\" is wrong");
+  if (forgotten.losses.size() != forgotten.withheld.size()) return no_answer("\"losses\" is wrong");
   return forgotten;
 }
 

@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "coordinator/control/envelope.hpp"
+#include "coordinator/control/upgrades.hpp"
 #include "core/base/name.hpp"
-#include "core/wire/released_reasons.hpp"
 
 namespace signet {
 namespace saved_deployments_detail {
 
-constexpr std::uint64_t kVersion = 1;
+constexpr std::uint64_t kVersion = 2;
 
 template <typename Offer, typename Visit>
 void each_offer_field(Offer& o, Visit&& visit) {
@@ -57,42 +57,27 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
 }
 
 template <typename Board, typename Visit>
-void each_job_board_field(Board& b, bool& has_slow_rows, Visit&& visit) {
-  // Releases up to 0.10 know only these four of the findings.
-  visit("absence", b.last.attendance.absence);
-  visit("detail", b.last.attendance.detail);
-  visit("odd", b.last.odd);
-  visit("has_slow_rows", has_slow_rows);
+void each_job_board_field(Board& b, Visit&& visit) {
   visit("absent_since", b.absent_since);
   visit("loses_to_trivial", b.loses_with_good_model);
   visit("samples", b.usual_samples);
   visit("helped", b.helped);
+  visit("in_model", b.in_model);
 }
 
 Json json_of(const JobBoard& board) {
   Json json = Json::object();
-  bool has_slow_rows = board.last.slow_rows > 0;
-  each_job_board_field(board, has_slow_rows, FieldWriter{json});
-  json["in_model"] = board.in_model;
+  each_job_board_field(board, FieldWriter{json});
   each_board_finding(board.last, FieldWriter{json["findings"]});
   return json;
 }
 
-bool read_job_board(const Json& json, std::uint64_t good_run, JobBoard& board) {
-  bool has_slow_rows = false;
-  FieldReader reader{json, ""};
-  each_job_board_field(board, has_slow_rows, reader);
-  board.last.slow_rows = has_slow_rows ? 1 : 0;
-  // Version 0.6 did not save "in_model".
-  board.in_model = good_run != 0 && board.helped == good_run;
-  reader.later("in_model", board.in_model);
-  if (!json.contains("findings")) {
-    board.last.attendance.hindrance = hindrance_of_released(board.last.attendance.detail);
-    return reader.wrong.empty();
-  }
-  FieldReader findings{json["findings"], reader.wrong};
+bool read_job_board(const Json& json, JobBoard& board) {
+  if (!json.contains("findings")) return false;
+  FieldReader reader{json, ""}, findings{json["findings"], ""};
+  each_job_board_field(board, reader);
   each_board_finding(board.last, findings);
-  return findings.wrong.empty();
+  return reader.wrong.empty() && findings.wrong.empty();
 }
 
 template <typename Run, typename Visit>
@@ -118,95 +103,59 @@ void each_schedule_field(Name& job, Schedule& s, Visit&& visit) {
   visit("overdue_after_s", s.overdue_after_s);
   visit("started", s.started);
   visit("is_retired", s.is_retired);
-  visit.later("last_offer", s.last_offer);
+  visit("last_offer", s.last_offer);
 }
 
-/// Release 0.8 saves no `last_offer`, and erases the start at a rollback.
-void complete_older_schedule(const std::string& job, const DeploymentRecord& record,
-                             JobSchedule& schedule) {
-  if (schedule.overdue_after_s == 0) return;
-  if (schedule.started > 0)
-    schedule.last_offer = record.last_id;
-  else if (const auto known = record.jobs.find(job); known != record.jobs.end())
-    schedule.started = known->second.last.time;
-}
-
-/// Needs the record's jobs.
 bool read_schedule(const Json& json, DeploymentRecord& record) {
   std::string job;
   JobSchedule schedule;
   FieldReader reader{json, ""};
   each_schedule_field(job, schedule, reader);
-  if (!json.contains("last_offer")) complete_older_schedule(job, record, schedule);
   record.schedules[job] = schedule;
   return reader.wrong.empty();
 }
 
-// "boards" has these numbers, which are all that releases up to 0.5 read and write.
-constexpr unsigned kPresent = 0, kOdd = 1, kAbsent = 2;
-
-Json json_of(const std::string& name, const JobRecord& job) {
-  Json boards = Json::object(), details = Json::object(), last = Json::object();
-  for (const auto& [board, known] : job.boards) {
-    boards[board] = !known.last.attendance.took_part() ? kAbsent : known.last.odd ? kOdd : kPresent;
-    details[board] = json_of(known);
-  }
-  each_finished_field(job.last, FieldWriter{last});
-  return {{"name", name},
-          {"good_run", job.good_run},
-          {"good_time", job.good_time},
-          {"last_offer", job.last_offer},
-          {"boards", std::move(boards)},
-          {"label", job.classes.label},
-          {"classes", to_json_value(job.classes.recalls)},
-          {"settings", job.settings},
-          {"withheld_since", job.withheld_since},
-          {"former_boards", job.former},
-          {"board_details", std::move(details)},
-          {"last_run", std::move(last)}};
+template <typename Name, typename Record, typename Visit>
+void each_job_field(Name& name, Record& job, Visit&& visit) {
+  visit("name", name);
+  visit("good_run", job.good_run);
+  visit("good_time", job.good_time);
+  visit("last_offer", job.last_offer);
+  visit.later("label", job.classes.label);
+  visit.later("classes", job.classes.recalls);
+  visit.later("settings", job.settings);
+  visit("withheld_since", job.withheld_since);
 }
 
-bool read_details(const Json& json, JobRecord& job) {
-  const auto last = json.find("last_run"), details = json.find("board_details");
-  if (last == json.end() || details == json.end()) return true;
-  FieldReader run{*last, ""};
-  each_finished_field(job.last, run);
-  for (auto& [name, board] : job.boards) {
-    const auto own = details->find(name);
-    if (own == details->end() || !read_job_board(*own, job.good_run, board)) return false;
-    // Version 0.6 did not save "withheld_since".
-    if (!json.contains("withheld_since") && board.in_model && board.absent_since != 0 &&
-        (job.withheld_since == 0 || board.absent_since < job.withheld_since))
-      job.withheld_since = board.absent_since;
-  }
-  return run.wrong.empty();
+Json json_of(const std::string& name, const JobRecord& job) {
+  Json json = Json::object(), boards = Json::object();
+  for (const auto& [board, known] : job.boards) boards[board] = json_of(known);
+  each_job_field(name, job, FieldWriter{json});
+  json["former_boards"] = job.former;
+  json["boards"] = std::move(boards);
+  each_finished_field(job.last, FieldWriter{json["last_run"]});
+  return json;
 }
 
 bool read_job(const Json& json, DeploymentRecord& record) {
   std::string name;
-  std::map<std::string, unsigned> boards;
-  FieldReader reader{json, ""};
-  reader("name", name);
-  JobRecord& job = record.jobs[name];
-  reader("good_run", job.good_run);
-  reader("good_time", job.good_time);
-  reader("boards", boards);
-  job.last_offer = record.last_id;
-  reader.later("last_offer", job.last_offer);
-  reader.later("label", job.classes.label);
-  reader.later("classes", job.classes.recalls);
-  reader.later("settings", job.settings);
-  reader.later("withheld_since", job.withheld_since);
+  JobRecord job;
   std::vector<std::string> former;
+  FieldReader reader{json, ""};
+  each_job_field(name, job, reader);
   reader.later("former_boards", former);
   job.former = {former.begin(), former.end()};
-  for (const auto& [board, number] : boards) {
-    if (number > kAbsent) return false;
-    job.boards[board].last = {.attendance = {number == kAbsent ? Absence::Off : Absence::None},
-                              .odd = number == kOdd};
-    job.boards[board].in_model = job.good_run != 0;
+  const auto boards = json.find("boards");
+  if (!reader.wrong.empty() || boards == json.end() || !boards->is_object()) return false;
+  for (const auto& [board, known] : boards->items())
+    if (!read_job_board(known, job.boards[board])) return false;
+  if (json.contains("last_run")) {
+    FieldReader run{json["last_run"], ""};
+    each_finished_field(job.last, run);
+    if (!run.wrong.empty()) return false;
   }
-  return reader.wrong.empty() && read_details(json, job);
+  record.jobs[name] = std::move(job);
+  return true;
 }
 
 Json json_of(const std::string& name, const BoardRecord& board) {
@@ -252,8 +201,10 @@ bool read_board(const Json& json, DeploymentRecord& record) {
   reader("support", support);
   reader.later("declines", board.declines);
   each_budget_field(board.budget, reader);
-  if (!reader.wrong.empty() || support > static_cast<unsigned>(ModelSupport::NoFiles)) return false;
   board.support = static_cast<ModelSupport>(support);
+  if (!reader.wrong.empty() ||
+      (board.support != ModelSupport::Offers && board.support != ModelSupport::NoFiles))
+    return false;
   auto& models = (record.boards[name] = std::move(board)).models;
   return read_each(json, "models",
                    [&](const Json& one) { return read_model(one, models.emplace_back()); });
@@ -291,24 +242,24 @@ std::string deployments_text(const DeploymentRecord& record) {
 
 Result<DeploymentRecord> read_deployments(std::string_view text) {
   using namespace saved_deployments_detail;
-  const Json json = parse_json(text);
+  Json json = parse_json(text);
   DeploymentRecord record;
   std::uint64_t version = 0;
   FieldReader reader{json, ""};
   reader("version", version);
   if (version > saved_deployments_detail::kVersion)
     return Error{ErrorKind::Mismatch, "was written by a later release; update Signet"};
+  const bool is_current =
+      version == saved_deployments_detail::kVersion || upgrade_deployments(json);
   reader("last_id", record.last_id);
   reader.later("revocations", record.revocations);
   const bool whole =
-      reader.wrong.empty() &&
+      is_current && reader.wrong.empty() &&
       read_each(json, "offers",
                 [&](const Json& one) { return read_offer(one, record.offers.emplace_back()); }) &&
       read_each(json, "boards", [&](const Json& one) { return read_board(one, record); }) &&
-      (!json.contains("jobs") ||
-       read_each(json, "jobs", [&](const Json& one) { return read_job(one, record); })) &&
-      (!json.contains("schedules") ||
-       read_each(json, "schedules", [&](const Json& one) { return read_schedule(one, record); }));
+      read_each(json, "jobs", [&](const Json& one) { return read_job(one, record); }) &&
+      read_each(json, "schedules", [&](const Json& one) { return read_schedule(one, record); });
   if (whole) return record;
   return Error{ErrorKind::Corrupt, "is damaged"};
 }

@@ -94,20 +94,19 @@ inline constexpr std::array kKeyStateWords{"", "enrolled", "revoked"};
 /// State of the model of one job on one board.
 enum class ModelState {
   Unknown,
-  Current,     ///< the board has taken the newest offer, or there is none
-  Unchecked,   ///< it uses the job's first model, which it wrote during a run without an offer
-  Pending,     ///< it has not answered the newest offer yet
-  Declined,    ///< it keeps its model, or has none
-  OtherData,   ///< it is not one of the job's boards, and its data lack the model's inputs
-  Failed,      ///< it could not take the offer, and will try again
-  Private,     ///< it has received the offer, and does not say which model it uses
-  OlderAgent,  ///< its agent knows no offers
-  NoFiles,     ///< its agent saves no models
-  HeldBack,    ///< it does not get the newest offer, because its data are odd
+  Current,    ///< the board has taken the newest offer, or there is none
+  Unchecked,  ///< it uses the job's first model, which it wrote during a run without an offer
+  Pending,    ///< it has not answered the newest offer yet
+  Declined,   ///< it keeps its model, or has none
+  OtherData,  ///< it is not one of the job's boards, and its data lack the model's inputs
+  Failed,     ///< it could not take the offer, and will try again
+  Private,    ///< it has received the offer, and does not say which model it uses
+  NoFiles,    ///< its agent saves no models
+  HeldBack,   ///< it does not get the newest offer, because its data are odd
 };
-inline constexpr std::array kModelStateWords{
-    "",       "current", "unchecked",   "pending",  "declined", "other_data",
-    "failed", "private", "older_agent", "no_files", "held_back"};
+inline constexpr std::array kModelStateWords{"",         "current",    "unchecked", "pending",
+                                             "declined", "other_data", "failed",    "private",
+                                             "no_files", "held_back"};
 
 /// What a job or a board needs attention for, the worst first; remedies.cpp has the words.
 enum class Problem {
@@ -136,9 +135,8 @@ enum class Problem {
   LastingAnomaly,
   SharedKey,
   NoModel,
-  NotArrived,  ///< it is connected, and has not answered an offer for long
-  Declined,    ///< it has declined several models in a row
-  OlderAgent,
+  NotArrived,     ///< it is connected, and has not answered an offer for long
+  Declined,       ///< it has declined several models in a row
   Inaccurate,     ///< the trivial answer is clearly better than the model in use
   AlarmsUnknown,  ///< its job has periods, but it sends no AlarmReport
 };
@@ -168,7 +166,6 @@ inline constexpr std::array kProblemWords{"",
                                           "no_model",
                                           "not_arrived",
                                           "declined",
-                                          "older_agent",
                                           "inaccurate",
                                           "alarms_unknown"};
 

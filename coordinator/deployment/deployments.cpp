@@ -206,18 +206,6 @@ std::map<std::string, std::uint64_t> Deployments::usual_samples(const std::strin
   return samples;
 }
 
-bool Deployments::has_left_out_the_rest(const std::string& job, const std::string& board,
-                                        std::uint64_t samples) const {
-  const JobRecord* known = this->job(job);
-  const auto reported = record_.boards.find(board);
-  if (known == nullptr || !known->boards.contains(board) || reported == record_.boards.end())
-    return false;
-  const auto model = std::ranges::find(reported->second.models, job, &BoardModel::job);
-  if (model == reported->second.models.end() || !model->alarms) return false;
-  return !is_shrunken(samples, model->alarms->left_out_percent,
-                      known->boards.at(board).usual_samples);
-}
-
 bool Deployments::forget(const std::string& board, const std::string& job) {
   std::size_t removed = 0;
   for (auto& [name, known] : record_.jobs) {

@@ -33,10 +33,10 @@ struct SavedOffer {
   bool operator==(const SavedOffer&) const = default;
 };
 
-enum class ModelSupport {
-  Offers,   ///< the agent takes offers, and reports its models
-  Older,    ///< it writes the last model of each run that it takes part in
-  NoFiles,  ///< its configuration disables model files
+/// These numbers are saved.
+enum class ModelSupport : unsigned {
+  Offers = 0,   ///< the agent takes offers, and reports its models
+  NoFiles = 2,  ///< its configuration disables model files
 };
 
 /// The last news from a board.
@@ -180,10 +180,6 @@ class Deployments {
   /// See BoardWait::usual_samples. None if the last good run had other `settings`.
   std::map<std::string, std::uint64_t> usual_samples(const std::string& job,
                                                      std::uint64_t settings) const;
-  /// True if the board's log only looks shrunken with these `samples`, because the board has
-  /// reported that it leaves out the other rows for its alarms.
-  bool has_left_out_the_rest(const std::string& job, const std::string& board,
-                             std::uint64_t samples) const;
   /// Null until a run of the job has finished.
   const JobRecord* job(const std::string& name) const;
 

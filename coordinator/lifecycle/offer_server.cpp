@@ -7,20 +7,11 @@
 
 namespace signet {
 
-namespace {
-
-// Agents of this version and later ones know offers.
-constexpr std::uint16_t kJobVersionOfOffers = 4;
-
-}  // namespace
-
 bool OfferServer::greet(const PeerId& peer, const std::string& key_name, const Hello& hello,
                         std::int64_t time) {
   const Connections::Entry* sender = connections_.sender(peer, key_name);
   if (sender == nullptr) return false;
-  const ModelSupport support = hello.takes_models                        ? ModelSupport::Offers
-                               : hello.job_version < kJobVersionOfOffers ? ModelSupport::Older
-                                                                         : ModelSupport::NoFiles;
+  const ModelSupport support = hello.takes_models ? ModelSupport::Offers : ModelSupport::NoFiles;
   const bool changed = deployments_.hello(sender->first, {printable(hello.software), time, support},
                                           !key_name.empty());
   send_offers(*sender);

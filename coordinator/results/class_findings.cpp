@@ -30,7 +30,7 @@ struct Finding {
 };
 
 /// The weakest class comes first. Of classes with the same percentage, the rarest does.
-std::vector<Finding> findings_of(const Job& job, const Coverage& model) {
+std::vector<Finding> findings_of(const Coverage& model) {
   std::vector<Finding> findings;
   for (std::size_t label = 0; label < model.classes.size(); ++label) {
     const ClassRecall& known = model.classes[label];
@@ -39,10 +39,7 @@ std::vector<Finding> findings_of(const Job& job, const Coverage& model) {
     Finding one{.name = printable(known.name),
                 .evaluated = static_cast<std::uint64_t>(std::llround(held.samples)),
                 .is_of_one_board = model.boards > 1 && known.boards.size() == 1};
-    // Agents of 0.9 hold out a stretch of a period, which may be its healthy end.
-    const bool is_marked = takes_labels_from_periods(job.data) && model.boards > 0 &&
-                           known.name != job.data.normal_class;
-    one.on_trained_rows = is_marked || one.evaluated < kGroupMin;
+    one.on_trained_rows = one.evaluated < kGroupMin;
     if (one.on_trained_rows && !known.recall) continue;
     one.recall = one.on_trained_rows ? *known.recall : 1 - held.wrong / held.samples;
     one.boards = one.on_trained_rows ? known.board_count : known.held_out_boards;
@@ -207,7 +204,7 @@ void add_new_classes(const Job& job, const KnownClasses& earlier, const Coverage
 
 void add_class_findings(const Job& job, const Coverage& model, Quality& quality) {
   using namespace class_findings_detail;
-  std::vector<Finding> findings = findings_of(job, model);
+  std::vector<Finding> findings = findings_of(model);
   if (findings.empty()) return;
   quality.false_alarms = false_alarms_of(job, model);
   const bool all_are_found = finds_all(model, findings);

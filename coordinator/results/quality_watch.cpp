@@ -43,7 +43,7 @@ std::vector<std::string> untested_classes(const HoldoutResult& result,
   return untested;
 }
 
-/// Each board chooses its own trivial answer. Those of earlier versions try fewer.
+/// Each board chooses its own trivial answer.
 std::string trivial_answer_of_boards(const Job& job, const ModelScore& trivial) {
   if (job.model.loss == LossKind::Reconstruction) return "each board's mean of each input";
   if (job.data.series.forecasts() && trivial.mean_error)
@@ -71,13 +71,6 @@ Quality held_out_quality(const Job& job, const HoldoutResult& result, const Norm
     quality.trivial.accuracy =
         std::ranges::max(result.classes, {}, &HoldoutResult::Class::samples).samples /
         result.weight;
-  // Agents of 0.9 hold out marked rows. These may be the healthy ends of a generous period, so they
-  // must not decide the verdict.
-  if (takes_labels_from_periods(job.data) && quality.classes > 1) {
-    quality.trivial = {};
-    quality.trivial_answer.clear();
-    quality.by_board = {};
-  }
   return quality;
 }
 

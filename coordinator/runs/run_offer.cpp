@@ -25,13 +25,7 @@ KnownClasses classes_of(const SavedRun& run) {
                           run.status.offered_model == run.status.best_model &&
                           !run.best.classes.empty();
   const Coverage& model = is_earlier ? run.best : run.last;
-  KnownClasses known{
-      .label = task_label(job->data), .recalls = model.classes, .unmeasured = model.unmeasured};
-  if (!known.recalls.empty()) return known;
-  // Earlier releases saved only the results of the last evaluation.
-  for (const ClassAnswer& one : run.result.classes)
-    known.recalls.push_back({one.name, one.samples >= kGroupMin ? one.accuracy : std::nullopt});
-  return known;
+  return {.label = task_label(job->data), .recalls = model.classes, .unmeasured = model.unmeasured};
 }
 
 Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {

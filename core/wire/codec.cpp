@@ -9,7 +9,6 @@
 #include "core/signs/rotation.hpp"
 #include "core/signs/sign_vector.hpp"
 #include "core/wire/aligned_header.hpp"
-#include "core/wire/released_reasons.hpp"
 #include "core/wire/tensors_codec.hpp"
 #include "schemas/catch_up_generated.h"
 #include "schemas/join_generated.h"
@@ -265,9 +264,8 @@ std::optional<E> meaning(std::uint8_t value, E low, E high) {
   return static_cast<E>(value);
 }
 
-Hindrance hindrance_of(std::uint8_t number, std::string_view text) {
-  if (number == 0) return hindrance_of_released(text);
-  return meaning(number, Hindrance::Other, kLastHindrance).value_or(Hindrance::Other);
+Hindrance hindrance_of(std::uint8_t number) {
+  return meaning(number, Hindrance::None, kLastHindrance).value_or(Hindrance::Other);
 }
 
 Status check_moments(const std::vector<double>& means, const std::vector<double>& variances,
@@ -455,7 +453,7 @@ Result<Message> read(const fb::Vote& t) {
   m.samples = t.samples();
   m.abstention = *abstention;
   m.reason = short_text_of(t.reason());
-  m.hindrance = hindrance_of(t.hindrance(), m.reason);
+  m.hindrance = hindrance_of(t.hindrance());
   if (const auto curvature = t.curvature()) m.curvature = *curvature;
   if (const auto curvature = t.trainer_curvature()) m.trainer_curvature = *curvature;
   m.remembers = t.remembers();
@@ -567,7 +565,7 @@ Result<Message> read(const fb::Goodbye& t) {
             .bytes_received = t.bytes_received(),
             .best = {t.best()}};
   const bool is_hindered = m.reason == GoodbyeReason::Failed || m.reason == GoodbyeReason::Declined;
-  if (is_hindered) m.hindrance = hindrance_of(t.hindrance(), m.text);
+  if (is_hindered) m.hindrance = hindrance_of(t.hindrance());
   return Message{std::move(m)};
 }
 

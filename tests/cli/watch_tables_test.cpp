@@ -34,7 +34,7 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
   status.deadline_s = 1.25;
   status.rate = 3.14e-4;
   status.train_loss = 0.5;
-  status.test.accuracy = 0.8712;
+  status.quality.score.accuracy = 0.8712;
   status.loss_ratio = 7.25;
   status.bytes_up = 1'500'000;
   status.uptime_s = 61;
@@ -57,7 +57,7 @@ TEST_CASE("the status table shows known values and marks unknown ones", "[cli]")
 TEST_CASE("a reconstruction's status has a test loss and no accuracy", "[cli]") {
   StatusAnswer status;
   status.state = RunStatus::Collecting;
-  status.test.loss = 4.5e-11;
+  status.quality.score.loss = 4.5e-11;
   const std::string table = status_table(status);
   CHECK(words_missing(table, {"  test loss                    4.50e-11\n"}) == "");
   CHECK(table.find("accuracy") == std::string::npos);
@@ -68,7 +68,7 @@ TEST_CASE("the status of an inactive run shows how it ended, without agents", "[
   status.state = RunStatus::Done;
   status.ended = "60 rounds done";
   status.round = status.rounds = 60;
-  status.test.accuracy = 0.975;
+  status.quality.score.accuracy = 0.975;
   status.agents_known = 4;
   status.model = "/home/ada/run.safetensors";
   const std::string table = status_table(status);

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "coordinator/control/saved_deployments.hpp"
 #include "core/base/json.hpp"
 #include "core/base/result.hpp"
 #include "tests/support/catch.hpp"
@@ -33,6 +34,29 @@ inline void check_nothing_is_lost(const Json& now, const Json& before,
   } else {
     CHECK(print_json(now) == print_json(before));
   }
+}
+
+/// Deployments of version 1 have each board of a job as a number and under "board_details", where
+/// four findings have other places than now.
+inline void check_deployments_are_whole(const std::string& text) {
+  const Json now = parse_json(deployments_text(value_of(read_deployments(text))));
+  Json before = parse_json(text);
+  REQUIRE(before["version"] == 1);
+  before.erase("version");
+  for (Json& job : before["jobs"]) {
+    job["boards"] = Json(job["board_details"]);
+    job.erase("board_details");
+    for (Json& board : job["boards"]) {
+      const Json old = board;
+      Json& findings = board["findings"];
+      findings.emplace("absence", Json(old["absence"]));
+      findings.emplace("absence_detail", Json(old["detail"]));
+      findings.emplace("odd", Json(old["odd"]));
+      findings.emplace("slow_rows", old["has_slow_rows"] == true ? 1 : 0);
+      for (const char* key : {"absence", "detail", "odd", "has_slow_rows"}) board.erase(key);
+    }
+  }
+  check_nothing_is_lost(now, before);
 }
 
 }  // namespace signet::test::golden

@@ -28,8 +28,7 @@ TEST_CASE("the result of a job for faults of version 10 is read whole", "[golden
 TEST_CASE("the deployments of version 10 are read whole", "[golden][store]") {
   const std::string before = to_text(golden_bytes("v10/serve/signet.deployments"));
   REQUIRE(before.find("(periods)") != std::string::npos);
-  check_nothing_is_lost(parse_json(deployments_text(value_of(read_deployments(before)))),
-                        parse_json(before));
+  golden::check_deployments_are_whole(before);
 }
 
 }  // namespace signet::test::v10

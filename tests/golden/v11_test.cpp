@@ -29,8 +29,7 @@ TEST_CASE("the result of a run with an alarm of version 11 is read whole", "[gol
 TEST_CASE("the deployments of version 11 keep their reports of alarms", "[golden][store]") {
   const std::string before = to_text(golden_bytes("v11/serve/signet.deployments"));
   REQUIRE(before.find("newest_age_days") != std::string::npos);
-  check_nothing_is_lost(parse_json(deployments_text(value_of(read_deployments(before)))),
-                        parse_json(before));
+  golden::check_deployments_are_whole(before);
 }
 
 TEST_CASE("a saved job of version 11 keeps its local steps", "[golden][job]") {

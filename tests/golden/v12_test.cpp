@@ -95,7 +95,7 @@ TEST_CASE("the deployments of version 12 keep their findings and alarms", "[gold
   const auto pumps = std::ranges::find(models, "pumps", &BoardModel::job);
   REQUIRE(pumps != models.end());
   CHECK(pumps->alarms.value_or(AlarmReport()).unanswered_in_1000 == 60U);
-  check_nothing_is_lost(parse_json(deployments_text(record)), parse_json(before));
+  golden::check_deployments_are_whole(before);
 }
 
 TEST_CASE("a board of version 12 finds the scores of its external model", "[golden][model]") {

@@ -93,7 +93,7 @@ TEST_CASE("the deployments of version 9 are read whole, with their schedules", "
   CHECK(states.started == 1'798'971'560);
   CHECK_FALSE(states.is_retired);
   CHECK(trial.is_retired);
-  check_nothing_is_lost(parse_json(deployments_text(record)), parse_json(before));
+  golden::check_deployments_are_whole(before);
 }
 
 }  // namespace signet::test::v9

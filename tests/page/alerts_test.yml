@@ -120,7 +120,7 @@ tests:
       - { series: 'signet_board_connected{board="attic"}', values: "1x80" }
       - { series: 'signet_board_model_state{board="shed", training="room", state="pending"}', values: "1x80" }
       - { series: 'signet_board_connected{board="shed"}', values: "0x80" }
-      - { series: 'signet_board_model_state{board="barn", training="room", state="older_agent"}', values: "1x80" }
+      - { series: 'signet_board_model_state{board="barn", training="room", state="no_files"}', values: "1x80" }
       - { series: 'signet_board_connected{board="barn"}', values: "1x80" }
     alert_rule_test:
       - { eval_time: 59m, alertname: SignetModelNotTaken }

@@ -205,10 +205,10 @@ Findings check_message_searches(const SourceFile& file) {
       "|" + text + R"re(\s*[=!]=\s*"[^"]|[^"]"\s*[=!]=\s*[\w.>()-]*?)re" + text +
       R"re(|\b(strstr|regex_search|regex_match|search)\s*\(\s*[\w.>()-]*?)re" + text);
   Findings findings;
-  // civetweb gives the cause of a failed start only as text, and so do released agents for a pause.
+  // civetweb gives the cause of a failed start only as text, and so do the files of old releases.
   if (!is_cpp(file.path) || starts_with(file.path, "tests") ||
       file.path == "coordinator/page/page_server.cpp" ||
-      file.path == "core/wire/released_reasons.hpp")
+      file.path == "coordinator/control/released_reasons.hpp")
     return findings;
   const std::string code = code_only(file.text);
   for (auto hit = std::sregex_iterator(code.begin(), code.end(), search);

@@ -42,12 +42,12 @@ std::vector<ClassRecall> recalls_of(const BoardHoldouts& boards) {
     double sum = 0;
     for (const auto& [name, board] : boards) {
       const HoldoutSums& sums = board.sums;
-      const bool is_older = sums.recall_samples.empty();
-      const double samples = (is_older ? sums.class_samples : sums.recall_samples)[label];
+      const bool lacks_recall = sums.recall_samples.empty();
+      const double samples = (lacks_recall ? sums.class_samples : sums.recall_samples)[label];
       if (sums.class_samples[label] > 0) ++classes[label].held_out_boards;
       if (samples < kGroupMin) continue;
       // Boards count alike, so that none can outweigh the others by claiming more samples.
-      sum += (is_older ? sums.class_correct : sums.recall_correct)[label] / samples;
+      sum += (lacks_recall ? sums.class_correct : sums.recall_correct)[label] / samples;
       ++classes[label].board_count;
       if (classes[label].boards.size() < ClassRecall::kBoardsMax)
         classes[label].boards.push_back(name);

@@ -27,8 +27,8 @@ struct ClassRecall {
   bool operator==(const ClassRecall&) const = default;
 };
 
-/// The recall of each label on all boards, without names. Older agents count with their held-out
-/// samples.
+/// The recall of each label on all boards, without names. A board that sends no recall counts with
+/// its held-out samples.
 std::vector<ClassRecall> recalls_of(const BoardHoldouts& boards);
 
 struct LostClass {

@@ -175,10 +175,10 @@ TEST_CASE("a report compares the shared and the adapted model on each board",
   CHECK(boards().size() == 31);
 }
 
-TEST_CASE("all boards show the RMS error if one sends no mean error", "[coordinator][console]") {
+TEST_CASE("boards that send no mean error show the RMS error", "[coordinator][console]") {
   FinalReport report = sample_report();
   report.quality.targets = {"co2"};
-  report.adapted = {{{"attic", 10, {{}, 9, 2}, {{}, 1, 0.5}}, {"cellar", 10, {{}, 9}, {{}, 1}}},
+  report.adapted = {{{"attic", 10, {{}, 9}, {{}, 1}}, {"cellar", 10, {{}, 9}, {{}, 1}}},
                     {"", 20, {{}, 9}, {{}, 1}},
                     2};
   CHECK(

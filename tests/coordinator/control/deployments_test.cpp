@@ -112,8 +112,8 @@ TEST_CASE("the repeated end of a run does not offer its model again", "[deployme
 
 TEST_CASE("the answer states what each board did with the newest offer", "[deployments]") {
   Fleet fleet;
-  fleet.hello("old", {"signet 0.2.704", 100, ModelSupport::Older}, true);
-  CHECK(fleet.model_of("old").state == ModelState::OlderAgent);
+  fleet.hello("bare", {"signet 0.12.1", 100, ModelSupport::NoFiles}, true);
+  CHECK(fleet.model_of("bare").state == ModelState::NoFiles);
   fleet.offer(1);
   for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Taken, 1);
   fleet.offer(2);
@@ -135,7 +135,7 @@ TEST_CASE("the answer states what each board did with the newest offer", "[deplo
   CHECK(fleet.model_of("b") ==
         ModelAnswer{"room", ModelState::Pending, "", "2", "1", "0000000000000001", 0});
   CHECK(fleet.model_of("c") == ModelAnswer{"room", ModelState::Private, "why", "2"});
-  CHECK(fleet.model_of("old").state == ModelState::OlderAgent);
+  CHECK(fleet.model_of("bare").state == ModelState::NoFiles);
 
   const ModelsAnswer answer{{answer_models(fleet, "a"), answer_models(fleet, "never seen")}, true};
   const auto read = read_models(models_answer(answer));
@@ -159,23 +159,7 @@ TEST_CASE("offers and reports are saved whole", "[deployments]") {
   REQUIRE(read);
   CHECK((*read == fleet.record()));
   CHECK(read_deployments(text.substr(0, text.size() / 2)).error().kind == ErrorKind::Corrupt);
-  CHECK(read_deployments(R"({"version": 2})").error().kind == ErrorKind::Mismatch);
-}
-
-TEST_CASE("version 0.10 gets and gives the findings that it knows", "[deployments]") {
-  Fleet fleet;
-  const BoardFindings found{.attendance = {Absence::Paused, "too hot (82 C)", Hindrance::Heat},
-                            .odd = true,
-                            .slow_rows = 1};
-  fleet.add_run({"room", {7, 100}, {{"a", found}}, {"a"}}, true);
-  Json saved = parse_json(deployments_text(fleet.record()));
-  Json& board = saved["jobs"][0]["board_details"]["a"];
-  board["findings"]["odd"] = "yes";
-  CHECK(read_deployments(print_json(saved)).error().kind == ErrorKind::Corrupt);
-  board.erase("findings");
-  const auto read = read_deployments(print_json(saved));
-  REQUIRE(read);
-  CHECK((read->jobs.at("room").boards.at("a").last == found));
+  CHECK(read_deployments(R"({"version": 3})").error().kind == ErrorKind::Mismatch);
 }
 
 TEST_CASE(
@@ -390,26 +374,6 @@ TEST_CASE("a rollback follows from the models in use", "[deployments]") {
     CHECK(fleet.line() == ", but rolled back to run 1" + overdue);
     CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
   }
-}
-
-TEST_CASE("a schedule of 0.8 keeps its meaning", "[deployments]") {
-  NightlyFleet fleet;
-  fleet.good_night();
-  fleet.offer(1, {}, true);
-  for (const char* board : {"a", "b", "c"}) fleet.answer(board, OfferOutcome::Taken, 1);
-  // That release has no start while the age is suspended.
-  const bool is_suspended = GENERATE(true, false);
-  fleet.set_schedule("room",
-                     {.overdue_after_s = 60, .started = is_suspended ? 0 : 5, .last_offer = 777});
-  std::string text = deployments_text(fleet.record());
-  replace_all(text, ",\"last_offer\":777", "");
-  replace_all(text, ", \"last_offer\": 777", "");
-  REQUIRE(text.find("777") == std::string::npos);
-  const auto record = read_deployments(text);
-  REQUIRE(record);
-  const Deployments older(*record);
-  CHECK(find_rollback(older, "room").suspends_age() == is_suspended);
-  CHECK(older.schedule("room").started == (is_suspended ? fleet.calendar : 5));
 }
 
 TEST_CASE("the wait of a first run needs attention after a minute", "[deployments]") {
@@ -686,7 +650,7 @@ TEST_CASE("states keep their words, and an unknown word is no error", "[deployme
   CHECK(word(AgentState::Declined) == "declined");
   CHECK(word(Problem::Inaccurate) == "inaccurate");
   CHECK(word(ModelState::NoFiles) == "no_files");
-  CHECK(state_named<ModelState>("older_agent") == ModelState::OlderAgent);
+  CHECK(state_named<ModelState>("held_back") == ModelState::HeldBack);
   CHECK(state_named<RunStatus>("of a later release") == RunStatus::Unknown);
 }
 
@@ -790,18 +754,6 @@ TEST_CASE("a board whose alarms leave no normal rows gets the remedy to answer t
   fleet.night(run);
   CHECK(fleet.problems().ends_with("; unanswered alarms leave no normal rows: 'a'"));
   CHECK(fleet.remedies() == Names{"sudo signet-agent label"});
-}
-
-TEST_CASE("rows that are left out for alarms do not count as lost from the log", "[deployments]") {
-  MarkedFleet fleet;  // with 1,000 samples on each board
-  CHECK_FALSE(fleet.has_left_out_the_rest("room", "a", 50));
-  fleet.tell("a", AlarmReport{95});
-  CHECK(fleet.has_left_out_the_rest("room", "a", 50));
-  CHECK_FALSE(fleet.has_left_out_the_rest("room", "a", 4));
-  fleet.tell("a", AlarmReport{100});
-  CHECK(fleet.has_left_out_the_rest("room", "a", 4));
-  fleet.tell("a", std::nullopt);
-  CHECK_FALSE(fleet.has_left_out_the_rest("room", "a", 50));
 }
 
 TEST_CASE("a run that finds no fault any more is withheld, however generous the period",

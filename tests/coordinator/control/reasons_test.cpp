@@ -6,7 +6,6 @@
 #include "coordinator/control/job_health.hpp"
 #include "coordinator/control/saved_deployments.hpp"
 #include "core/base/cause.hpp"
-#include "core/wire/released_reasons.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet::reasons_test {
@@ -86,25 +85,17 @@ std::string after_declining(const Reason& reason) {
   return problem_after(attendance_of(fixture.machine(), "bob"));
 }
 
-TEST_CASE("each hindrance has its own wait or remedy, also from a released agent",
-          "[coordinator][control]") {
-  const bool is_released = GENERATE(false, true);
-  const auto sent = [is_released](Reason reason) {
-    if (is_released) reason.hindrance = Hindrance::None;
-    return reason;
-  };
-  CHECK(after_abstaining(sent(kRest)) == "the round waits");
-  CHECK(after_abstaining(sent(test::kTooHot)) == "paused, cooling");
-  CHECK(after_abstaining(sent(kOnBattery)) == "paused");
-  CHECK(after_abstaining(sent(public_trainer_problem({Cause::NoTrainer, ""}))) == "no_trainer");
-  CHECK(after_abstaining(sent(public_trainer_problem({Cause::TrainerLossNotFinite, ""})),
+TEST_CASE("each hindrance has its own wait or remedy", "[coordinator][control]") {
+  CHECK(after_abstaining(kRest) == "the round waits");
+  CHECK(after_abstaining(test::kTooHot) == "paused, cooling");
+  CHECK(after_abstaining(kOnBattery) == "paused");
+  CHECK(after_abstaining(public_trainer_problem({Cause::NoTrainer, ""})) == "no_trainer");
+  CHECK(after_abstaining(public_trainer_problem({Cause::TrainerLossNotFinite, ""}),
                          Abstention::NotFinite) == "unfit_data");
-  CHECK(after_declining(sent(of_error(ErrorKind::Missing))) == "the run waits");
-  CHECK(after_declining(sent(of_error(ErrorKind::Mismatch))) == "unfit_data");
-  CHECK(after_declining(sent(of_error(ErrorKind::Mismatch, Cause::UnansweredAlarms))) ==
-        "only_alarms");
-  CHECK(after_declining(sent(of_error(ErrorKind::Mismatch, Cause::NoTrainerSocket))) ==
-        "no_trainer");
+  CHECK(after_declining(of_error(ErrorKind::Missing)) == "the run waits");
+  CHECK(after_declining(of_error(ErrorKind::Mismatch)) == "unfit_data");
+  CHECK(after_declining(of_error(ErrorKind::Mismatch, Cause::UnansweredAlarms)) == "only_alarms");
+  CHECK(after_declining(of_error(ErrorKind::Mismatch, Cause::NoTrainerSocket)) == "no_trainer");
 }
 
 TEST_CASE("other words for a reason change no decision", "[coordinator][control]") {
@@ -116,14 +107,6 @@ TEST_CASE("other words for a reason change no decision", "[coordinator][control]
       CHECK(after_abstaining({reason.hindrance, words}) == abstained);
       CHECK(after_declining({reason.hindrance, words}) == declined);
     }
-  }
-}
-
-// Coordinators up to 0.10 depend on that too.
-TEST_CASE("a hindrance tells nothing that its text does not", "[coordinator][control]") {
-  for (const Reason& reason : all_reasons()) {
-    INFO(reason.text);
-    CHECK(reason.hindrance == hindrance_of_released(reason.text));
   }
 }
 

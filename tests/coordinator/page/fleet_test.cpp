@@ -28,7 +28,6 @@ TEST_CASE("the fleet lists boards with problems first, and counts each board onc
   boards[0].models[0].live_error = boards[0].models[0].live_trivial_error = 2;
   boards[1].models[0].live_error = 2.5;
   boards[1].models[0].live_trivial_error = 2;
-  boards[2].models[0].state = ModelState::OlderAgent;
   boards[3].models[0].state = boards[4].models[0].state = ModelState::Declined;
   boards[3].models[0].declines = boards[4].models[0].declines = 3;
   boards[4].connected = false;
@@ -42,15 +41,14 @@ TEST_CASE("the fleet lists boards with problems first, and counts each board onc
   snapshot.agents[1].remark = "gave up";
 
   const json fleet = fleet_of(snapshot);
-  CHECK(each(fleet["boards"], "name") == json({"f", "h", "e", "g", "d", "c", "b", "a", "i"}));
-  CHECK(each(fleet["problems"], "problem") ==
-        json({"failed", "absent", "declined", "older_agent", "inaccurate"}));
-  CHECK(each(fleet["problems"], "boards") == json({2, 2, 1, 1, 1}));
+  CHECK(each(fleet["boards"], "name") == json({"f", "h", "e", "g", "d", "b", "a", "c", "i"}));
+  CHECK(each(fleet["problems"], "problem") == json({"failed", "absent", "declined", "inaccurate"}));
+  CHECK(each(fleet["problems"], "boards") == json({2, 2, 1, 1}));
   CHECK(fleet["boards"][1]["failure"] == "gave up");
   CHECK(fleet["boards"][2]["problems"] == json::array({"absent", "declined"}));
   CHECK(fleet["boards"][2]["heard"] == 4000);
   CHECK(fleet["boards"][3]["connected"] == false);
-  CHECK(fleet["boards"][6]["models"][0]["live_trivial_error"] == 2);
+  CHECK(fleet["boards"][5]["models"][0]["live_trivial_error"] == 2);
 }
 
 TEST_CASE("after a good run, the fleet has exactly the problems of the jobs",

@@ -164,12 +164,6 @@ TEST_CASE("a low recall of a fault names the harmless causes, and then unmarked 
   CHECK((text.find("signet-agent label") != std::string::npos) == job.data.label_column.empty());
 }
 
-TEST_CASE("a stretch of a period that an older agent holds out gives no recall",
-          "[coordinator][results]") {
-  CHECK(findings({"clog", 0.8}, {360, 360}, fault_job()).weakest.recall == 0.8);
-  CHECK(findings({"clog", 0.8}, {360, 360}, fault_job("state")).weakest.recall == 0.0);
-}
-
 TEST_CASE("a model that calls most normal samples a fault gets a warning",
           "[coordinator][results]") {
   const Coverage model{

@@ -403,18 +403,16 @@ TEST_CASE("only a blended forecast is useful although the trivial answer beats i
         job.data.series.drifts);
 }
 
-TEST_CASE("marked rows that older agents hold out decide nothing, but labelled ones do",
-          "[coordinator][results]") {
-  const bool has_periods = GENERATE(false, true);
+TEST_CASE("held-out rows of a labelled fault decide on the model", "[coordinator][results]") {
   Job job = held_out_job(2);
   job.data.normal_class = "0";
-  job.data.label_column = has_periods ? "" : "state";
+  job.data.label_column = "state";
   HeldOutRun run(job);
   run.round(classified(90, 0, 10));
   run.round(classified(85, 0, 10));
-  CHECK(run.finish() == (has_periods ? "last" : "best"));
-  CHECK(run.results->outcome() == (has_periods ? ModelOutcome::Useful : ModelOutcome::NotUseful));
-  CHECK(run.results->quality().false_alarms.count() == (has_periods ? 15 : 0));
+  CHECK(run.finish() == "best");
+  CHECK(run.results->outcome() == ModelOutcome::NotUseful);
+  CHECK(run.results->quality().false_alarms.count() == 0);
 }
 
 TEST_CASE("a job with periods says which stop conditions it ignores", "[coordinator][results]") {

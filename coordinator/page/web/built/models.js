@@ -14,7 +14,7 @@ export function runOf({ id, listed }) {
 }
 function inUse(model) {
     if (model === undefined || model.id === "")
-        return [["private", "older_agent"].includes(model?.state ?? "") ? "not known" : "no model"];
+        return [model?.state === "private" ? "not known" : "no model"];
     const since = model.since ?? 0;
     return [runOf(model), make("span", "age note", since === 0 ? "" : `, in use for ${time(Math.max(0, Date.now() / 1000 - since))}`)];
 }
@@ -38,7 +38,7 @@ function wrongOn({ is_of_faults: isOfFaults, alarms }) {
 }
 function alarmTexts({ alarms, alarms_unknown: isUnknown }) {
     if (alarms === null)
-        return isUnknown ? ["It does not report its alarms, as with an older agent or a privacy budget"] : [];
+        return isUnknown ? ["It does not report its alarms, as with a privacy budget"] : [];
     const texts = alarms.classes.map(({ name, days, newest_age_days: age }) => `Unanswered alarms of '${name}' on ${String(days)} of the last 7 days of its log, the newest ${age === 0 ? "on the last day" : `${count(age, "day")} before its end`}`);
     const share = alarms.unanswered_in_1000 ?? 0;
     if (share > 0)

@@ -6,8 +6,8 @@
 
 namespace signet {
 
-/// Releases up to 0.10 send and save only the text of a reason. Call this only where their messages
-/// and files are read. Their coordinators still search the texts of later agents for these words.
+/// Releases up to 0.10 saved only the text of a reason. These are their words; only upgrades.cpp
+/// needs them.
 inline Hindrance hindrance_of_released(std::string_view text) {
   const auto has = [text](std::string_view words) {
     return text.find(words) != std::string_view::npos;

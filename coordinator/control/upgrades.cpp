@@ -1,0 +1,186 @@
+#include "coordinator/control/upgrades.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "coordinator/control/json_fields.hpp"
+#include "coordinator/control/released_reasons.hpp"
+#include "core/data/summary.hpp"
+#include "core/predict/evaluation/verdict.hpp"
+
+namespace signet {
+
+namespace upgrades_detail {
+
+/// Returns false if `upgrade` does for an entry of the list at `key`. The list may be missing.
+template <typename Upgrade>
+bool upgrade_each(Json& object, const char* key, Upgrade upgrade) {
+  const auto list = object.find(key);
+  return list == object.end() || (list->is_array() && std::ranges::all_of(*list, upgrade));
+}
+
+Json findings_json(const BoardFindings& findings) {
+  Json json = Json::object();
+  each_board_finding(findings, FieldWriter{json});
+  return json;
+}
+
+/// Releases up to 0.5 saved only a number for each of a job's boards.
+std::optional<Json> board_of_number(unsigned number, std::uint64_t good_run) {
+  constexpr unsigned kOdd = 1, kAbsent = 2;
+  if (number > kAbsent) return std::nullopt;
+  const BoardFindings found{.attendance = {number == kAbsent ? Absence::Off : Absence::None},
+                            .odd = number == kOdd};
+  return Json{{"absent_since", 0}, {"loses_to_trivial", false}, {"samples", 0U},
+              {"helped", 0U},      {"in_model", good_run != 0}, {"findings", findings_json(found)}};
+}
+
+/// Releases up to 0.10 saved four of the findings, beside the board's other fields. Release 0.6
+/// saved no "in_model".
+std::optional<Json> board_of_details(Json board, std::uint64_t good_run) {
+  BoardFindings found;
+  bool has_slow_rows = false;
+  std::uint64_t helped = 0;
+  FieldReader reader{board, ""};
+  reader("absence", found.attendance.absence);
+  reader("detail", found.attendance.detail);
+  reader("odd", found.odd);
+  reader("has_slow_rows", has_slow_rows);
+  reader("helped", helped);
+  if (!reader.wrong.empty()) return std::nullopt;
+  found.attendance.hindrance = hindrance_of_released(found.attendance.detail);
+  found.slow_rows = has_slow_rows ? 1 : 0;
+  for (const char* key : {"absence", "detail", "odd", "has_slow_rows"}) board.erase(key);
+  board.emplace("in_model", good_run != 0 && helped == good_run);
+  board.emplace("findings", findings_json(found));
+  return board;
+}
+
+/// Release 0.6 saved no "withheld_since". It is the earliest absence of a board of the model.
+std::int64_t first_absence(const Json& boards) {
+  std::int64_t first = 0;
+  for (const Json& board : boards) {
+    bool in_model = false;
+    std::int64_t since = 0;
+    FieldReader reader{board, ""};
+    reader("in_model", in_model);
+    reader("absent_since", since);
+    if (in_model && since != 0 && (first == 0 || since < first)) first = since;
+  }
+  return first;
+}
+
+bool upgrade_job(Json& job, std::uint64_t last_id) {
+  std::uint64_t good_run = 0;
+  std::map<std::string, unsigned> numbers;
+  FieldReader reader{job, ""};
+  reader("good_run", good_run);
+  reader("boards", numbers);
+  if (!reader.wrong.empty()) return false;
+  const auto details = job.find("board_details");
+  Json boards = Json::object();
+  for (const auto& [name, number] : numbers) {
+    if (details != job.end() && !details->contains(name)) return false;
+    auto board = details != job.end() ? board_of_details(details->at(name), good_run)
+                                      : board_of_number(number, good_run);
+    if (!board) return false;
+    boards[name] = *std::move(board);
+  }
+  job.erase("board_details");
+  job.emplace("last_offer", last_id);
+  job.emplace("withheld_since", first_absence(boards));
+  job["boards"] = std::move(boards);
+  return true;
+}
+
+std::int64_t end_of_last_run(const Json& file, const std::string& name) {
+  std::int64_t time = 0;
+  for (const Json& job : file.at("jobs"))
+    if (job.contains("name") && job.at("name") == name && job.contains("last_run"))
+      FieldReader{job.at("last_run"), ""}("time", time);
+  return time;
+}
+
+/// Release 0.8 saved no "last_offer", and erased the start at a rollback.
+bool upgrade_schedule(Json& schedule, const Json& file, std::uint64_t last_id) {
+  std::string job;
+  std::int64_t overdue_after_s = 0, started = 0;
+  FieldReader reader{schedule, ""};
+  reader("job", job);
+  reader("overdue_after_s", overdue_after_s);
+  reader("started", started);
+  if (!reader.wrong.empty()) return false;
+  if (schedule.contains("last_offer")) return true;
+  schedule["last_offer"] = overdue_after_s != 0 && started > 0 ? last_id : 0;
+  if (overdue_after_s != 0 && started <= 0) schedule["started"] = end_of_last_run(file, job);
+  return true;
+}
+
+/// Support 1 stood for an agent that knew no offers. The board takes them once it is upgraded.
+bool upgrade_support(Json& board) {
+  if (!board.contains("support")) return false;
+  if (board["support"] == 1) board["support"] = 0U;
+  return true;
+}
+
+/// Releases up to 0.10 saved only the text of a board's reason, and those up to 0.5 no reason.
+bool upgrade_board_result(Json& board) {
+  if (!board.is_object() || board.contains("hindrance")) return true;
+  BoardFindings found;
+  each_board_finding(found, FieldReader{board, ""});
+  FieldWriter writer{board};
+  writer("hindrance", hindrance_of_released(found.attendance.detail));
+  if (found.dropped_out && found.attendance.took_part()) writer("absence", Absence::Off);
+  return true;
+}
+
+}  // namespace upgrades_detail
+
+bool upgrade_deployments(Json& file) {
+  using namespace upgrades_detail;
+  std::uint64_t last_id = 0;
+  FieldReader reader{file, ""};
+  reader("last_id", last_id);
+  if (!reader.wrong.empty()) return false;
+  for (const char* list : {"jobs", "schedules"}) file.emplace(list, Json::array());
+  file["version"] = 2U;
+  return upgrade_each(file, "boards", upgrade_support) &&
+         upgrade_each(file, "jobs", [&](Json& job) { return upgrade_job(job, last_id); }) &&
+         upgrade_each(file, "schedules",
+                      [&](Json& one) { return upgrade_schedule(one, file, last_id); });
+}
+
+void upgrade_results(Json& results) {
+  upgrades_detail::upgrade_each(results, "boards", upgrades_detail::upgrade_board_result);
+}
+
+StoredEnding upgraded_ending(const std::optional<StoredEnding>& saved, const StatusAnswer& status) {
+  if (saved && (saved->how == StoredEnding::How::Open || saved->next_round.value == status.round))
+    return *saved;
+  StoredEnding ending = saved.value_or(StoredEnding{});
+  const bool done = status.round >= status.rounds;
+  ending.how = done ? StoredEnding::How::Done : StoredEnding::How::Stopped;
+  ending.why = done ? std::to_string(status.rounds) + " rounds done" : "stopped";
+  return ending;
+}
+
+void upgrade_outcome(StatusAnswer& status) {
+  if (status.state != RunStatus::Done || status.model_outcome != ModelOutcome::None) return;
+  // The earliest releases saved only the score of the model that they offered.
+  const bool offers_best = !status.best_model.empty() && status.offered_model == status.best_model;
+  if (offers_best && !status.quality.is_earlier && !is_useful(status.quality))
+    if (Quality best = earlier_quality(status.quality, 0, status.best); is_useful(best))
+      status.quality = std::move(best);
+  status.model_outcome = is_useful(status.quality) ? ModelOutcome::Useful : ModelOutcome::NotUseful;
+}
+
+void upgrade_recalls(std::span<const ClassAnswer> evaluated, Coverage& last) {
+  if (!last.classes.empty()) return;
+  for (const ClassAnswer& one : evaluated)
+    last.classes.push_back({one.name, one.samples >= kGroupMin ? one.accuracy : std::nullopt});
+}
+
+}  // namespace signet
