@@ -5,11 +5,13 @@
 #include <string_view>
 
 #include "core/config/text.hpp"
+#include "core/data/settings/media_words.hpp"
 
 namespace signet {
 namespace board_labels_detail {
 
 constexpr const char* kHoldoutKey = "board_holdout";
+constexpr const char* kHeldOutKey = "board_holds_out";
 constexpr const char* kPrivateKey = "private_job";
 constexpr std::string_view kRunPrefix = "run_";
 constexpr const char* kSamplesKey = "board_samples";
@@ -29,7 +31,13 @@ Metadata board_labels(const Job& job) {
   Metadata labels{
       {board_labels_detail::kHoldoutKey, config::toml_number(job.evaluate.holdout.value_or(0))}};
   if (job.privacy.enabled()) labels.emplace_back(board_labels_detail::kPrivateKey, "yes");
+  if (job.data.format == kAudioFormat)
+    labels.emplace_back(board_labels_detail::kHeldOutKey, "recordings");
   return labels;
+}
+
+bool holds_out_recordings(const ModelLabels& file) {
+  return !file.text(board_labels_detail::kHeldOutKey).empty();
 }
 
 std::optional<double> holdout_of(const ModelLabels& file) {

@@ -19,6 +19,8 @@ inline constexpr const char* kRunNameKey = "run_name";
 Metadata board_labels(const Job& job);
 /// evaluate.holdout of the file's job, or 0. None for files of earlier versions.
 std::optional<double> holdout_of(const ModelLabels& file);
+/// False for a model of sounds up to 0.11, which has trained on clips of every recording.
+bool holds_out_recordings(const ModelLabels& file);
 bool is_of_private_job(const ModelLabels& file);
 
 /// The number of samples that the board had when it took the model.

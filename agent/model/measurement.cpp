@@ -8,6 +8,7 @@
 #include "agent/model/private_model.hpp"
 #include "core/base/margins.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/holdout/stretches.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/predictor.hpp"
@@ -57,12 +58,17 @@ void compare_on_normal_samples(const ModelPair& pair, const StoredModel& old, Me
   found.evidence.compared = {errors->errors.size(), errors->mean(), old_errors->mean()};
 }
 
+/// False if the old model has trained on the samples that another rule holds out now.
+bool has_same_split(const StoredModel& old, const DataSpec& spec, const Dataset& data) {
+  return old.model.card.data.series.stretch_ms == spec.series.stretch_ms &&
+         (!has_long_recordings(data) || holds_out_recordings(old.labels));
+}
+
 void compare_on_held_out(const ModelPair& pair, const StoredModel& old, Measurement& found) {
   const OwnCandidate& own = pair.own;
   const Job& job = pair.candidate.job;
   const ModelCard &card = own.model.card, &old_card = old.model.card;
-  // The old model has trained on the rows that another rule holds out.
-  if (old_card.data.series.stretch_ms != card.data.series.stretch_ms) return;
+  if (own.data == nullptr || !has_same_split(old, card.data, *own.data)) return;
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(old.labels).value_or(1));
   const bool is_adapted = !old_card.adapted_from.empty();
@@ -171,7 +177,7 @@ std::optional<PresentScore> present_score(const Job& job, const StoredModel& in_
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(in_use.labels).value_or(1));
   if ((is_adapted && !reference) || !data || share == 0 ||
-      card.data.series.stretch_ms != job.data.series.stretch_ms)
+      !has_same_split(in_use, job.data, **data))
     return PresentScore();
   const auto samples = samples_to_compare(**data, share);
   if (samples.size() < kComparedSamplesMin) return PresentScore();

@@ -71,6 +71,11 @@ HoldoutSums measure_batch(std::span<const std::uint32_t> held, const Dataset& da
   return sums;
 }
 
+/// True if whole stretches are the observations of a result, because their samples are alike.
+bool counts_stretches(const Dataset& data) {
+  return has_stretches(data) || (has_long_recordings(data) && !data.labels().empty());
+}
+
 /// The answer is the median or the most frequent class of `held`.
 void add_trivial_errors(std::span<const std::uint32_t> held, const Dataset& data,
                         std::span<const double> medians, ErrorsByStretch& stretches) {
@@ -137,7 +142,7 @@ HoldoutSums recall_alone(HoldoutSums recalled) {
 HoldoutSums measure_held_out(std::span<const std::uint32_t> held, const Dataset& data,
                              const Normalisation& normalisation, std::span<const float> parameters,
                              LossKind loss, GradientSpace& space) {
-  if (!has_stretches(data))
+  if (!counts_stretches(data))
     return measure_batch(held, data, normalisation, parameters, loss, space);
   std::map<std::int64_t, std::vector<std::uint32_t>> stretches;
   for (const std::uint32_t sample : held) stretches[stretch_of(data, sample)].push_back(sample);
@@ -159,7 +164,7 @@ HoldoutSums measure_trivial(std::span<const std::uint32_t> held, const Dataset& 
   sums.trivial = loss == LossKind::Reconstruction
                      ? trivial_reconstruction(data, normalisation, held)
                      : regression.score_for(loss == LossKind::MeanAbsoluteError);
-  if (has_stretches(data)) add_trivial_errors(held, data, regression.medians, sums.stretches);
+  if (counts_stretches(data)) add_trivial_errors(held, data, regression.medians, sums.stretches);
   return sums;
 }
 

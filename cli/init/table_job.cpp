@@ -187,8 +187,8 @@ class TableDrafter {
       add("features", toml_items(toml_features(listed, logarithms)));
     } else {
       std::vector<std::string> ignored = names(ColumnUse::LeftOut);
-      const bool times_are_used =
-          window() > 0 || !time_features().empty() || (is_log() && times_.is_guess);
+      const bool times_are_used = window() > 0 || !time_features().empty() || times_.has_rivals ||
+                                  (is_log() && times_.is_guess);
       for (const std::string& name : names(ColumnUse::Time))
         if (!times_are_used) ignored.push_back(name);
       for (const std::string& name : names(ColumnUse::Group))
@@ -251,7 +251,7 @@ class TableDrafter {
   void add_times() {
     const std::vector<std::string> periods = time_features();
     draft_.is_log = is_log();
-    if (periods.empty() && window() == 0 && !is_log()) return;
+    if (periods.empty() && window() == 0 && !is_log() && !times_.has_rivals) return;
     if (!periods.empty()) add("time", toml_list(periods), "inputs from the time of a row");
     if (times_.is_guess && survey_.table.interval_ms == 0)
       add("time_column", toml_list(names(ColumnUse::Time)));

@@ -161,6 +161,10 @@ TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignore
   found.group = found.series = group;
   found.columns = choice.columns;
   found.is_guess = choice.other.has_value() || found.columns.empty();
+  // The reader knows nothing of --ignore, and may see other files, so it could choose another one.
+  found.has_rivals = std::ranges::count_if(candidates, [](const TimeCandidate& each) {
+                       return each.content.has_date || each.content.has_clock;
+                     }) > std::ssize(choice.columns);
   for (const TimeCandidate& each : candidates)
     if (found.columns.empty() && !each.ignored &&
         has_rising_unix_times(survey.columns[each.column]))
@@ -169,8 +173,9 @@ TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignore
   if (survey.table.interval_ms > 0) found.columns = {0};
   // A job cannot name a column without a name, so the training has to choose it, too.
   const auto has_name = [&](std::size_t i) { return !survey.columns[i].name.empty(); };
-  found.is_guess =
-      found.is_guess && !found.columns.empty() && std::ranges::all_of(found.columns, has_name);
+  const bool can_be_named = !found.columns.empty() && std::ranges::all_of(found.columns, has_name);
+  found.has_rivals = found.has_rivals && can_be_named;
+  found.is_guess = (found.is_guess || found.has_rivals) && can_be_named;
   if (found.columns.empty()) return found;
 
   RowTimes times = read_times(survey, found.columns, DateOrder::Unknown);

@@ -13,6 +13,7 @@ namespace signet {
 struct TableTimes {
   std::vector<std::size_t> columns;  ///< empty if the rows have no times
   bool is_guess = false;             ///< the job must name the columns
+  bool has_rivals = false;           ///< that is because other columns have times too
   bool has_clock = false;
   bool has_days = false;                 ///< there are dates, and their meaning is known
   DateOrder dates = DateOrder::Unknown;  ///< if the dates show it, and their form needs it

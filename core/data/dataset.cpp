@@ -385,6 +385,7 @@ SampleOrigins Dataset::pick_origins(std::span<const std::size_t> indices) const 
                                  .has_local_times = marks.has_local_times,
                                  .has_replaced_values = marks.has_replaced_values}};
   copy_rows(origins_.ms, origins_.ms.empty() ? 0 : 1, indices, picked.ms);
+  copy_rows(origins_.recordings, origins_.recordings.empty() ? 0 : 1, indices, picked.recordings);
   return picked;
 }
 
@@ -398,6 +399,7 @@ void Dataset::leave_out(const std::vector<bool>& is_left_out) {
   erase_rows(labels_, is_left_out);
   erase_rows(targets_, is_left_out);
   erase_rows(origins_.ms, is_left_out);
+  erase_rows(origins_.recordings, is_left_out);
   erase_rows(origins_.marks.is_marked, is_left_out);
   erase_packed(periods_, is_left_out);
   for (PackedNumbers* list : {&origins_.series, &origins_.series_rows, &origins_.marks.groups})

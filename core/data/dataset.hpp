@@ -61,6 +61,8 @@ struct SampleOrigins {
   /// With Derive::Running: see InputRow.
   PackedNumbers series = {}, series_rows = {};
   SampleMarks marks = {};
+  /// If a sound file gives several clips: the sum of the digests of all clips of the sample's file.
+  std::vector<std::uint64_t> recordings = {};
 
   bool is_marked(std::size_t sample) const {
     return !marks.is_marked.empty() && marks.is_marked[sample];

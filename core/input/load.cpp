@@ -10,11 +10,13 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/digest.hpp"
 #include "core/base/error.hpp"
 #include "core/data/array.hpp"
 #include "core/data/levels.hpp"
 #include "core/data/names.hpp"
 #include "core/data/past_errors.hpp"
+#include "core/data/settings/media_words.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/derived/derived_samples.hpp"
 #include "core/input/features/step.hpp"
@@ -45,6 +47,7 @@ class DatasetBuilder final : public RowSink {
   Status begin(const RowLayout& layout) override {
     file_ = layout.file;
     time_ms_.reset();
+    if (spec_.format == kAudioFormat) recordings_.emplace_back();
     if (reading_.found.periods != nullptr && reading_.has_labels())
       periods_ = reading_.found.periods->finder_of(reading_.source);
     if (!shape_.empty() || layout.shape.empty()) return {};
@@ -70,6 +73,7 @@ class DatasetBuilder final : public RowSink {
     if (reading_.options.selection.newest > 0) note_time(row);
     if (spec_.series.stretch_ms > 0 || has_marks_) note_origin(row);
     if (has_marks_) note_mark(row);
+    if (!recordings_.empty()) note_clip(row);
     if (reading_.has_labels()) rows_.labels.push_back(row.label);
     if (targets_count_ > 0) {
       values_.assign(row.targets.begin(), row.targets.end());
@@ -125,6 +129,11 @@ class DatasetBuilder final : public RowSink {
   }
 
  private:
+  struct SoundFile {
+    std::uint64_t digests = 0;
+    std::size_t clips = 0;
+  };
+
   void leave_out(const InputRow& row) {
     ++notes_.lines_left_out;
     // A power cut, or a logger at work, leaves the last line unfinished.
@@ -188,6 +197,20 @@ class DatasetBuilder final : public RowSink {
     marks_.is_marked.push_back(row.is_marked);
     marks_.groups.push_back(group_key(row.group));
     if (row.time && row.time->has_date) marks_.has_local_times = !row.time->has_offset;
+  }
+
+  void note_clip(const InputRow& row) {
+    recordings_.back().digests += digest(std::get<std::span<const float>>(row.features));
+    ++recordings_.back().clips;
+  }
+
+  /// See SampleOrigins::recordings.
+  std::vector<std::uint64_t> recordings_of_clips() const {
+    std::vector<std::uint64_t> of_clips;
+    if (std::ranges::any_of(recordings_, [](const SoundFile& one) { return one.clips > 1; }))
+      for (const SoundFile& one : recordings_)
+        of_clips.insert(of_clips.end(), one.clips, one.digests);
+    return of_clips;
   }
 
   SampleMarks marks_of_samples(std::size_t samples) {
@@ -272,7 +295,9 @@ class DatasetBuilder final : public RowSink {
     Dataset data(shape_, *std::move(features), {}, {}, notes_);
     if (spec_.series.windows()) return into_windows(std::move(data), *targets);
     data.set_answers(rows_.labels.unpack<std::int32_t>(), *std::move(targets));
-    data.set_origins({spec_.series.stretch_ms, rows_.origins_ms.unpack<std::int64_t>()});
+    data.set_origins({.stretch_ms = spec_.series.stretch_ms,
+                      .ms = rows_.origins_ms.unpack<std::int64_t>(),
+                      .recordings = recordings_of_clips()});
     return data;
   }
 
@@ -355,6 +380,7 @@ class DatasetBuilder final : public RowSink {
   std::optional<std::int64_t> time_ms_;
   PeriodFinder periods_;
   std::vector<bool> is_needed_;  // like times_ms_; see Period::needs()
+  std::vector<SoundFile> recordings_;
   std::optional<Error> first_problem_;
   std::uint64_t expected_, seen_ = 0, unanswered_ = 0, torn_ = 0;
   std::size_t targets_count_ = 0, stored_ = 0;

@@ -72,6 +72,14 @@ class InitOnLogs(Workbench):
         self.assertEqual((data["time_column"], data["features"]), (["last_seen"], ["t"]))
         self.assertIn("usually 5min between rows", self.log)
 
+    def test_the_job_names_its_time_column_if_there_are_several(self) -> None:
+        self.write_table("a.csv", ["sent_time", "read_time", "a", "b"],
+                         ([at(600 * i + 9000), at(600 * i), self.noise(), self.noise()] for i in range(900)))
+        for task in (["--forecast", "a", "--ahead", "1h"], ["--target", "a"], ["--anomalies"]):
+            for ignored, chosen in (("sent_time", "read_time"), ("read_time", "sent_time")):
+                self.assertEqual(self.data("a.csv", *task, "--ignore", ignored)["time_column"], [chosen])
+            self.assertEqual(self.data("a.csv", *task)["time_column"], ["sent_time"])
+
     def test_no_class_is_lost(self) -> None:
         for labels in (["0", "1", "2", "fault"], ["0", "1A", "2A", "2B"], ["0", "1", "2", "-999"],
                        ["ok", "ERR", "none", "y"]):

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <functional>
 #include <limits>
+#include <map>
 #include <numeric>
 #include <span>
 #include <utility>
@@ -80,6 +81,31 @@ std::vector<bool> held_rows(const Dataset& rows, std::uint64_t bound) {
   return held;
 }
 
+/// Clips of one recording resemble each other, so whole recordings are held out. Each class gives
+/// those that their hashes select, or else the one with the lowest hash, because a few long
+/// recordings would often give none. At least half of a class's clips stay in the training.
+std::vector<bool> held_recordings(const Dataset& clips, std::uint64_t bound) {
+  const auto label_of = [&](std::size_t i) {
+    return clips.labels().empty() ? 0 : clips.labels()[i];
+  };
+  std::map<std::int32_t, std::map<std::uint64_t, std::vector<std::size_t>>> classes;
+  std::map<std::int32_t, std::size_t> sizes;
+  for (std::size_t i = 0; i < clips.size(); ++i) {
+    classes[label_of(i)][mix(clips.origins().recordings[i], kHoldoutCoin)].push_back(i);
+    ++sizes[label_of(i)];
+  }
+  std::vector<bool> held(clips.size());
+  for (const auto& [label, recordings] : classes) {
+    std::size_t count = 0;
+    for (const auto& [hash, samples] : recordings) {
+      if ((hash >= bound && count > 0) || 2 * (count + samples.size()) > sizes[label]) continue;
+      count += samples.size();
+      for (const std::size_t i : samples) held[i] = true;
+    }
+  }
+  return held;
+}
+
 std::size_t length_of(const Dataset& windows) {
   return windows.features_count() / windows.columns_count();
 }
@@ -147,6 +173,8 @@ std::string cause_of_odd_share(const Dataset& data) {
   if (has_stretches(data))
     return "whole stretches of " + time_span_text(data.origins().stretch_ms) +
            " are held out, and the log has few of them; collect more data, reduce data.stretch";
+  if (has_long_recordings(data))
+    return "whole recordings are held out, and there are few of them; collect more recordings";
   if (data.derive() == Derive::Statistics)
     return std::string("the first windows") + (data.labels().empty() ? "" : " of each class") +
            " and all windows that overlap them are reserved for training; collect more data, "
@@ -186,7 +214,8 @@ HoldoutSplit split_holdout(const Dataset& data, double share) {
   if (data.derive() == Derive::Statistics) return split_windows(data, share);
   if (!data.periods().empty()) return newest_held(data.periods(), share);
   const Dataset* rows = data.window_rows();
-  std::vector<bool> held = has_stretches(data) ? held_by_stretches(data, share)
+  std::vector<bool> held = has_stretches(data)         ? held_by_stretches(data, share)
+                           : has_long_recordings(data) ? held_recordings(data, bound_of(share))
                            : rows == nullptr
                                ? held_rows(data, bound_of(share))
                                : held_sections(*rows, bound_of(share), length_of(data));

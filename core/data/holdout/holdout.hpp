@@ -25,7 +25,8 @@ struct HoldoutSplit {
 /// The choice does not change after restarts, in other runs or when rows are added, and equal
 /// samples are treated equally on all boards. Of consecutive rows, whole sections are held out. Of
 /// a forecast, the newest samples are: new rows move the limit forwards, so that no sample is held
-/// out after it was used for training. With data.stretch, see held_by_stretches(). A sample that a
+/// out after it was used for training. With data.stretch, see held_by_stretches(). The clips
+/// of a recording stay together. A sample that a
 /// period marks is always trained on. If all samples would be held out, none is.
 HoldoutSplit split_holdout(const Dataset& data, double share);
 

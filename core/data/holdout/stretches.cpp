@@ -13,7 +13,13 @@ bool has_stretches(const Dataset& data) {
   return data.origins().stretch_ms > 0 && !data.origins().ms.empty();
 }
 
+bool has_long_recordings(const Dataset& data) {
+  return !data.origins().recordings.empty();
+}
+
 std::int64_t stretch_of(const Dataset& data, std::size_t sample) {
+  if (has_long_recordings(data))
+    return static_cast<std::int64_t>(data.origins().recordings[sample]);
   const std::int64_t ms = data.origins().ms[sample], length = data.origins().stretch_ms;
   return ms / length - (ms % length < 0 ? 1 : 0);
 }

@@ -1,7 +1,7 @@
 #pragma once
 
 // Neighbouring rows of a log resemble each other, so a job with data.stretch holds out whole
-// stretches of time.
+// stretches of time. In a job for sounds, each recording is such a stretch.
 
 #include <cstddef>
 #include <cstdint>
@@ -15,7 +15,9 @@ class Dataset;
 
 /// True if the job has data.stretch, and the rows have dates.
 bool has_stretches(const Dataset& data);
-/// The number of a sample's stretch, which is the same on all boards.
+/// True if a sound file has given several clips.
+bool has_long_recordings(const Dataset& data);
+/// The number of a sample's stretch or recording, which is the same on all boards.
 std::int64_t stretch_of(const Dataset& data, std::size_t sample);
 
 /// True for each sample that `share` holds out. The rows of a class are always trained on for the

@@ -86,8 +86,8 @@ std::string doubt_of_boards(const Quality& q) {
   if (!q.score.balanced_accuracy && boards.unclear > 0 && 2 * boards.unclear >= boards.judged)
     return "The model may be no better than the trivial answer: on " +
            std::to_string(boards.unclear) + of_all +
-           ", its lead is within the scatter between the held-out stretches of time. Check it on "
-           "later rows with `signet evaluate`, or collect a longer log.";
+           ", its lead is within the scatter between the held-out stretches of time or recordings. "
+           "Check it on later data with `signet evaluate`, or collect more data.";
   // A board with mostly one class can hardly beat its trivial answer.
   if (boards.judged == 0 || boards.half_are_better() || q.score.accuracy) return "";
   const std::string model = q.adapted_boards > 0 ? "The adapted model" : "The model";

@@ -1,6 +1,9 @@
 #include <algorithm>
 #include <functional>
+#include <map>
+#include <set>
 
+#include "core/data/holdout/holdout.hpp"
 #include "core/input/description.hpp"
 #include "core/input/media/survey_sounds.hpp"
 #include "core/onnx/onnx.hpp"
@@ -38,6 +41,51 @@ TEST_CASE("each clip of a recording is a sample of its folder's class", "[data][
   const auto expected = log_mel.compute(clip);
   for (std::size_t i = 0; i < expected.size(); ++i)
     CHECK(raw_features(*data)[i] == Approx(expected[i]).margin(0.02));
+}
+
+/// Adds recordings of five clips, each with a pitch of its own.
+void add_takes(Disk& disk, const std::string& label, int first, int count) {
+  for (int take = first; take < first + count; ++take)
+    disk["d/" + label + "/" + std::to_string(1000 + take) + ".wav"] =
+        beep((label == "a" ? 200 : 2000) + 7 * take, 0.5);
+}
+
+/// The numbers of the held-out recordings, in the order of the files.
+std::set<std::uint32_t> held_takes(const Disk& disk) {
+  const HoldoutSplit split = split_holdout(*sounds_of(disk), 0.1);
+  std::map<std::uint32_t, int> clips;
+  for (const std::uint32_t clip : split.held) ++clips[clip / 5];
+  std::set<std::uint32_t> takes;
+  for (const auto& [take, count] : clips) {
+    CHECK(count == 5);
+    takes.insert(take);
+  }
+  return takes;
+}
+
+TEST_CASE("whole recordings are held out, and none that was trained on", "[data][sound]") {
+  Disk disk;
+  add_takes(disk, "a", 0, 1);
+  std::set<std::uint32_t> trained;
+  for (std::uint32_t takes = 2; takes <= 200; takes += 9) {
+    add_takes(disk, "b", 0, static_cast<int>(takes));
+    const std::set<std::uint32_t> held = held_takes(disk);
+    CHECK_FALSE(held.empty());
+    CHECK_FALSE(held.contains(0));  // It is the only one of its class.
+    for (std::uint32_t take = 1; take <= takes; ++take) {
+      CHECK_FALSE((held.contains(take) && trained.contains(take)));
+      if (!held.contains(take)) trained.insert(take);
+    }
+  }
+  CHECK(held_takes(disk).size() == Approx(20).margin(10));
+}
+
+TEST_CASE("a single recording of each class is not held out, with a warning", "[data][sound]") {
+  Disk disk;
+  add_takes(disk, "a", 0, 1);
+  add_takes(disk, "b", 0, 1);
+  CHECK(held_takes(disk).empty());
+  CHECK(has_text(holdout_warning(*sounds_of(disk), 0.1), "whole recordings are held out"));
 }
 
 TEST_CASE("recordings for anomalies need no folders", "[data][sound]") {
