@@ -37,6 +37,7 @@ class PredictionService {
   /// Null for pictures and sounds. A new model changes the values, but not the address.
   const TrainedInputs* trained() const { return trained_ ? &*trained_ : nullptr; }
   /// The current contents of --known; null without it, or if it was never readable.
+  bool calls_normal(std::span<const float> inputs) { return stream_.calls_normal(inputs); }
   const KnownTable* known_table();
   FollowedPath followed();
   FolderWatch& watch() { return watch_; }

@@ -63,7 +63,8 @@ void for_each_field(Fields& record, Each& each) {
          series, remarks, words, traits, slow_rows, left_out_percent, levels] = notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
-  each(words), each(traits.units);  // Windows, which have an interval and slow rows, are not saved.
+  // Windows, which have an interval and slow rows, are not saved.
+  each(words), each(traits.units), each(traits.mostly_empty);
   // The whole log is saved, so no samples are left out near alarms.
   each(stretch_ms), each(times_ms);
   auto& [is_marked, groups, has_local_times, has_replaced_values] = marks;

@@ -60,8 +60,9 @@ struct InputRow {
   bool is_reading = false;  ///< it is unreadable, and would only have been part of a mean
   bool is_marked = false;   ///< a period has given it its label
   // Only if a model is applied:
-  bool is_blank = false;     ///< no input has a value, so the row ends no sample
-  std::uint64_t digest = 0;  ///< of its group and its inputs, without those from its time
+  bool is_blank = false;              ///< no input has a value, so the row ends no sample
+  std::uint64_t digest = 0;           ///< of its group and its inputs, without those from its time
+  std::string_view dead_column = {};  ///< see TrainedInputs::live_columns; "": none
 
   bool has_features() const {
     return std::visit([](auto values) { return !values.empty(); }, features);

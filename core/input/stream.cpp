@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/text.hpp"
 #include "core/input/derived/deriver.hpp"
 #include "core/input/derived/known_inputs.hpp"
 #include "core/input/features/step.hpp"
@@ -114,6 +115,7 @@ class SampleBatcher final : public RowSink {
     Group& group = group_of(row);
     const bool was_complete = row.ends_sample;
     recent_digest_ = (recent_digest_ << (64 / kRecentRows)) + row.digest;
+    const std::size_t start = features_.size();
     if (deriver_) {
       derive(row);
     } else if (windows) {
@@ -123,6 +125,12 @@ class SampleBatcher final : public RowSink {
     }
     if (const char* why = row.problem ? nullptr : why_unusable(row, was_complete))
       return skip(row.line, why);
+    if (row.ends_sample && !row.dead_column.empty() && !reading_.source.is_history &&
+        sink_.calls_normal(std::span(features_).subspan(start))) {
+      features_.resize(start);
+      return skip(row.line, "column " + quoted_text(row.dead_column) +
+                                " has no values, and may hide a fault; check its sensor");
+    }
     if (row.ends_sample) {
       SamplePlace place{row.line,
                         std::string(row.group),

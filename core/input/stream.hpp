@@ -60,6 +60,9 @@ class SampleSink {
   }
   /// If not null, rows are checked against this, and those without any input are unusable.
   virtual const TrainedInputs* trained() const { return nullptr; }
+  /// Asked for a sample with a dead column, which is unusable if the model calls it normal: its
+  /// missing value is filled in with a healthy one. A fault that other columns show is still named.
+  virtual bool calls_normal(std::span<const float> /*inputs*/) { return false; }
   /// If not null, it has values of data.known, which take precedence over those of later rows.
   virtual const KnownTable* known_table() { return nullptr; }
   /// True for rows that are only read for the sake of later ones. They get no warnings.

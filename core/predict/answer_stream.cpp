@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/data/dataset.hpp"
+#include "core/data/levels.hpp"
 #include "core/predict/trained_inputs.hpp"
 
 namespace signet {
@@ -46,6 +47,13 @@ Predictions AnswerStream::recall(std::vector<float> features, std::span<const Sa
   Predictions answers = without_intervals(samples_of(std::move(features)), 0, places);
   intervals_.learn(answers, places);
   return answers;
+}
+
+bool AnswerStream::calls_normal(std::span<const float> inputs) {
+  const ModelCard& card = predictor_->card();
+  const Predictions& found = predictor_->predict(samples_of({inputs.begin(), inputs.end()}), 0, 1);
+  return std::cmp_equal(most_likely(found, 0),
+                        label_named(card.data.normal_class, card.class_names).value_or(-1));
 }
 
 AnswerReader::AnswerReader(Predictor& predictor, const AnswerOptions& options, Visit visit)

@@ -42,6 +42,9 @@ class AnswerStream {
   /// For samples that only later answers need. It saves the time for their intervals.
   Predictions recall(std::vector<float> features, std::span<const SamplePlace> places);
 
+  /// See SampleSink::calls_normal(). It changes no later answer.
+  bool calls_normal(std::span<const float> inputs);
+
   Intervals& intervals() { return intervals_; }
   const Alarms& alarms() const { return alarms_; }
 
@@ -85,6 +88,7 @@ class AnswerReader : public SampleSink {
     return {};
   }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
+  bool calls_normal(std::span<const float> inputs) override { return stream_.calls_normal(inputs); }
   bool wants_times() const override { return wants_times_; }
 
   bool wants_times_ = false;

@@ -113,6 +113,7 @@ class Run final : public SampleSink {
 
   void remark(const std::string& text) override { io_.warn(text); }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
+  bool calls_normal(std::span<const float> inputs) override { return stream_.calls_normal(inputs); }
   const KnownTable* known_table() override { return known_ ? &*known_ : nullptr; }
   bool wants_times() const override { return options_.alarms; }
 

@@ -42,6 +42,7 @@ class ModelCheckStep final : public RowFilter {
     const bool is_new = !reading().is_old(row.line);
     empty_ += is_empty && is_new ? 1 : 0;
     if (!is_empty) check(row, is_new);
+    if (!reading().options.trained->live_columns.empty()) find_dead_column(row, is_new);
     if (spec().series.derive == Derive::Statistics) clip_wild_cells(row);
     return RowFilter::add(row);
   }
@@ -50,7 +51,7 @@ class ModelCheckStep final : public RowFilter {
   Status idle() override {
     Status passed = RowFilter::idle();
     for (Column& column : columns_) {
-      if (column.is_dead && !std::exchange(column.told_dead, true))
+      if (column.is_dead && !column.is_live && !std::exchange(column.told_dead, true))
         reading().warn("column " + quoted_text(column.name) + " has had no value for " +
                        counted(column.missing_run, "row") +
                        ", so predictions are unreliable; check the sensor and the column name");
@@ -96,12 +97,18 @@ class ModelCheckStep final : public RowFilter {
     std::string name;
     std::size_t place = 0;
     bool has_range = true;
+    bool is_live = false;  ///< see TrainedInputs::live_columns
     std::uint64_t missing = 0, missing_run = 0, outside = 0, told_outside = 0, quiet_until = 0;
     bool is_dead = false, told_dead = false;
     float example = 0;  ///< the last value outside
     TrainedRange range = {};
 
     std::string warning() const { return range.warning(name, outside, example); }
+  };
+
+  struct Silence {
+    std::uint64_t rows = 0;
+    bool is_told = false;
   };
 
   /// A category has one entry, and the features of times have none.
@@ -114,8 +121,28 @@ class ModelCheckStep final : public RowFilter {
       if (!words.empty()) categories[column + "=" + words.front()] = column;
     for (std::size_t i = 0; i < width_; ++i) {
       const std::string name = i < layout.columns.size() ? layout.columns[i] : std::to_string(i);
-      if (!computed.contains(name)) columns_.push_back({name, i});
-      if (categories.contains(name)) columns_.push_back({categories[name], i, false});
+      const bool is_live = std::ranges::count(reading().options.trained->live_columns, name) > 0;
+      if (!computed.contains(name)) columns_.push_back({name, i, true, is_live});
+      if (categories.contains(name)) columns_.push_back({categories[name], i, false, is_live});
+    }
+  }
+
+  /// The sensor of one device may die while those of the others report, so each group counts alone.
+  void find_dead_column(InputRow& row, bool is_new) {
+    std::vector<Silence>& silences = silences_[std::string(row.group)];
+    silences.resize(columns_.size());
+    for (std::size_t i = 0; i < columns_.size(); ++i) {
+      Silence& silence = silences[i];
+      silence.rows = columns_[i].is_live && std::isnan(measured_[i]) ? silence.rows + 1 : 0;
+      silence.is_told = silence.is_told && (silence.rows > 0 || !reading().options.is_followed);
+      if (silence.rows < kDeadAfterRows || !is_new || row.is_blank) continue;
+      if (row.dead_column.empty()) row.dead_column = columns_[i].name;
+      if (!std::exchange(silence.is_told, true) && !reading().source.is_history)
+        reading().warn("column " + quoted_text(columns_[i].name) +
+                       (row.group.empty() ? "" : " of " + quoted_text(row.group)) +
+                       " has had no value for " + counted(kDeadAfterRows, "row") +
+                       " or more, so no row is called " + spec().normal_class +
+                       " until it has one again; check the sensor and the column name");
     }
   }
 
@@ -162,8 +189,9 @@ class ModelCheckStep final : public RowFilter {
   std::size_t width_ = 0;
   std::vector<Column> columns_;
   std::vector<float> clipped_;
-  std::vector<float> measured_;                  // the row's value of each
-  std::map<std::string, NumberedRow> previous_;  // those of each group's last row
+  std::vector<float> measured_;                           // the row's value of each
+  std::map<std::string, NumberedRow> previous_;           // those of each group's last row
+  std::map<std::string, std::vector<Silence>> silences_;  // of each group and column
   std::uint64_t rows_ = 0, empty_ = 0;
 };
 

@@ -213,6 +213,7 @@ void read_traits(CardReader& reader, RowTraits& rows) {
   }
   if (reader.find("longest_recording") != nullptr)
     rows.recording_rows_max = reader.count("longest_recording");
+  rows.mostly_empty = reader.names("mostly_empty");
   if (reader.find("units") == nullptr) return;
   const Json units = reader.json("units");
   if (!units.is_object()) return reader.malformed("units", "is not a JSON object");
@@ -414,6 +415,7 @@ Metadata to_metadata(const ModelCard& card) {
   if (card.rows.recording_rows_max > 0)
     metadata.emplace_back("longest_recording", std::to_string(card.rows.recording_rows_max));
   if (!card.rows.units.empty()) metadata.emplace_back("units", print_json(Json(card.rows.units)));
+  add_names(metadata, "mostly_empty", card.rows.mostly_empty);
   add_names(metadata, "classes", card.class_names);
   add_data_settings(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);

@@ -19,6 +19,9 @@ constexpr double kMargin = 1.2;
 /// The limit of the threshold per recent median. A signal that is mostly constant has a normal
 /// median near 0, so that any drift would otherwise hide all later faults.
 constexpr double kFactorMax = 20;
+/// The limit of the threshold per starting one. Without it, a lasting fault would come to look
+/// normal.
+constexpr double kRiseMax = 10;
 /// The causes of an alarm are the columns with at least this share of the largest blame.
 constexpr double kCauseShare = 0.25;
 constexpr std::size_t kNamesMax = 3;
@@ -90,7 +93,7 @@ double Alarms::follow(Group& group, double score) {
     group.recent[group.next] = static_cast<float>(score);
     group.next = (group.next + 1) % kRecentScores;
   }
-  return std::max(*least_, factor_ * double{median});
+  return std::min(std::max(*least_, factor_ * double{median}), alarms_detail::kRiseMax * *least_);
 }
 
 AlarmPhase Alarms::advance(Group& group, bool is_anomaly) {

@@ -17,7 +17,8 @@ namespace signet {
 /// has its own state, of about 1 KiB.
 ///
 /// With running inputs, the threshold is higher in the first rows of a series, whose means scatter
-/// more. Unless it is fixed, it also rises with the median of the recent scores.
+/// more. Unless it is fixed, it also rises with the median of the recent scores, to at most ten
+/// times its start.
 class Alarms {
  public:
   /// The share of normal samples above the base score, unless the user gives another.

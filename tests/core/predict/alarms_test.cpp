@@ -70,7 +70,7 @@ TEST_CASE("each group's threshold and alarms follow their definition", "[core][p
 
       std::vector<double> recent(earlier.end() - 250, earlier.end());
       std::ranges::sort(recent);
-      const double threshold = (is_fixed ? 5 : 6 * std::max(1.0, recent[125])) *
+      const double threshold = (is_fixed ? 5 : 6 * std::clamp(recent[125], 1.0, 10.0)) *
                                std::max(1.0, 16 / static_cast<double>(rows));
       const std::size_t since = earlier.size() - last_anomaly[group];
       using enum AlarmPhase;
@@ -90,6 +90,14 @@ TEST_CASE("each group's threshold and alarms follow their definition", "[core][p
     }
     CHECK(phases.size() == 4);
   }
+}
+
+TEST_CASE("an alarm lasts as long as a strong fault", "[core][predict]") {
+  Stream stream(false);
+  for (int i = 0; i < 2000; ++i) REQUIRE(stream.add(61).is_anomaly);
+  CHECK(stream.add(61).threshold == Approx(60));
+  for (int i = 0; i < 250; ++i) stream.add(1);
+  CHECK(stream.add(1).threshold == Approx(6));
 }
 
 TEST_CASE("scores that are no numbers are anomalies, and do not move the threshold",
