@@ -143,14 +143,14 @@ class Anomalies(Workbench):
         for column, words in (("flow", "is an input"), ("note", "0 or false"), ("spare", "is empty"), ("x", "'x'")):
             self.assertIn(words, self.signet(*options, "--labels", column, code=4).stderr)
 
-    def test_a_lasting_fault_comes_to_look_normal_unless_the_threshold_is_fixed(self) -> None:
+    def test_the_alarm_of_a_lasting_fault_lasts(self) -> None:
         self.train()
-        self.write_log("new.csv", with_fault(pump(500, 3), 100, 500, 2, 2))
+        self.write_log("new.csv", with_fault(pump(500, 3), 100, 500, 2, 4))
         following = self.answers("m.a.safetensors", "new.csv")
-        self.assertEqual({a["anomaly"] for a in following[110:200]}, {1})
-        self.assertEqual({a["alarm"] for a in following[300:]}, {"off"})
-        self.assertEqual({a["anomaly"] for a in self.answers("m.a.safetensors", "new.csv", "--fixed-threshold")[110:]},
-                         {1})
+        self.assertEqual({a["alarm"] for a in following[110:]}, {"on"})
+        self.assertAlmostEqual(following[-1]["threshold"] / following[90]["threshold"], 10, places=3)
+        fixed = self.answers("m.a.safetensors", "new.csv", "--fixed-threshold")
+        self.assertEqual({(a["anomaly"], a["threshold"]) for a in fixed[110:]}, {(1, fixed[90]["threshold"])})
 
     def test_series_follow_groups_files_and_gaps(self) -> None:
         self.train()
