@@ -54,11 +54,23 @@ void RotatedEncoder::update_carry(std::span<float> scratch) {
   ++history_.votes;
 }
 
+double RotatedEncoder::decay() const {
+  return decay_of_job_.value_or(double{terms_.weight_decay});
+}
+
+/// ms(c) + ms(decay x). These terms move y even where the gradient vanishes.
+double RotatedEncoder::fixed_mean_square(std::span<const float> x) const {
+  double of_x = 0;
+  frozen_.for_each_trained(x.size(), [&](std::size_t offset, std::size_t, std::size_t size) {
+    of_x += sum_of_squares(x.subspan(offset, size));
+  });
+  return (sum_of_squares(carry_) + decay() * decay() * of_x) / static_cast<double>(carry_.size());
+}
+
 void RotatedEncoder::take_step(std::span<float> y, std::span<const float> x,
                                const LocalGradient& gradient, double rate, float share) const {
-  const double decay = decay_of_job_.value_or(double{terms_.weight_decay});
   const auto of_gradient = static_cast<float>(rate * double{share} * gradient.scale);
-  const auto of_start = static_cast<float>(rate * double{share} * decay);
+  const auto of_start = static_cast<float>(rate * double{share} * decay());
   const auto of_carry = static_cast<float>(rate);
   frozen_.for_each_trained(x.size(), [&](std::size_t offset, std::size_t place, std::size_t size) {
     for (std::size_t i = 0; i < size; ++i)
@@ -87,13 +99,14 @@ std::span<float> RotatedEncoder::take_steps(std::span<const float> parameters,
   std::ranges::copy(parameters, y.begin());
 
   const float share = share_of_samples(into.data_samples, terms_.samples_full);
+  const double fixed = fixed_mean_square(parameters);
   double squares = 0, rates = 0;
   std::size_t taken = 0;
   for (std::size_t step = 0; step < steps_; ++step) {
     const LocalGradient gradient = gradient_of(step, y);
     if (gradient.values.empty()) continue;
     squares += gradient.scale * gradient.scale * gradient.squares / static_cast<double>(dimension);
-    const double rms = std::sqrt(squares / static_cast<double>(++taken));
+    const double rms = std::sqrt(squares / static_cast<double>(++taken) + fixed);
     const double rate =
         double{terms_.step} / (3 * std::sqrt(static_cast<double>(steps_)) * rms + kRmsMin);
     take_step(y, parameters, gradient, rate, share);

@@ -17,10 +17,11 @@ namespace signet {
 /// The agent's side of rotated votes. With the parameters x, the board's share a of the samples,
 /// its carry c, and the gradients g of H batches:
 ///     y = x;  H times:  y -= rate (a (g + decay x) - c)
-///     rate = step / (3 sqrt(H) rms(g))                  rms over this round's batches so far
+///     rate = step / (3 sqrt(H (ms(g) + ms(c) + ms(decay x))))
 ///     z = R (x - y) / sum of the rates;  send s = sign(z) and size = mean |z|
 ///     c += u R^-1 s - w outcome                         only if the vote was counted
-/// The terms have the step, and the update has u, w and the outcome; see RotatedTally.
+/// ms is the mean square; that of g is over this round's batches so far. The rate thus bounds all
+/// that moves y. The terms have the step, and the update has u, w and the outcome; see RotatedTally.
 ///
 /// The carry feeds back the error of the signs. It also takes up what this board asks for in every
 /// round and the others do not, so that the local steps do not drift towards its own data.
@@ -44,6 +45,8 @@ class RotatedEncoder final : public VoteEncoder {
 
  private:
   Rotation rotation() const;
+  double decay() const;
+  double fixed_mean_square(std::span<const float> x) const;
   void update_carry(std::span<float> scratch);
   void take_step(std::span<float> y, std::span<const float> x, const LocalGradient& gradient,
                  double rate, float share) const;

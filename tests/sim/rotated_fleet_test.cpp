@@ -100,8 +100,11 @@ TEST_CASE("a liar among rotated votes is named", "[sim]") {
 }
 
 TEST_CASE("rotated votes train beside frozen and local layers", "[sim]") {
+  const auto seed = GENERATE(range(1U, 11U));
   for (const bool local : {false, true}) {
+    CAPTURE(seed, local);
     Job job = rotated_job();
+    job.seed = seed;
     job.model.layers.back().trainable = false;
     job.model.layers.back().local = local;
     job.evaluate.holdout = 0.2;

@@ -16,14 +16,16 @@ std::vector<float> rotated_change(const RotatedFleet& fleet, std::size_t j, doub
   const auto x = fleet.replica.parameters();
   const auto carry = fleet.boards[j].encoder->carry();
   std::vector<double> y(x.begin(), x.end()), g(y.size());
-  double squares = 0, rates = 0;
+  double squares = 0, rates = 0, fixed = 0;
+  for (std::size_t i = 0; i < y.size(); ++i)
+    fixed += (std::pow(double{carry[i]}, 2) + std::pow(decay * y[i], 2)) / static_cast<double>(y.size());
   for (int step = 1; step <= 10; ++step) {
     for (std::size_t i = 0; i < y.size(); ++i) {
       g[i] = y[i] - double{fleet.boards[j].optimum[i]};
       squares += g[i] * g[i] / static_cast<double>(y.size());
     }
     const double rate =
-        double{fleet.terms().step} / (3 * std::sqrt(10) * std::sqrt(squares / step));
+        double{fleet.terms().step} / (3 * std::sqrt(10) * std::sqrt(squares / step + fixed));
     for (std::size_t i = 0; i < y.size(); ++i)
       y[i] -= rate * (share * (g[i] + decay * double{x[i]}) - double{carry[i]});
     rates += rate;

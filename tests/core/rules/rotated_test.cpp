@@ -91,6 +91,24 @@ TEST_CASE("gradients of zero and a step of zero give finite votes", "[rules]") {
   CHECK(fleet.error(1) < 0.03);
 }
 
+TEST_CASE("local steps stay short where the gradient vanishes but the carry does not", "[rules]") {
+  RotatedFleet fleet("training.weight_decay = 0.1");
+  fleet.play_until(5);
+  const auto x = fleet.replica.parameters();
+  double moved = 0;  // the largest root mean square of y - x
+  fleet.spoil = [&](std::size_t board, std::size_t /*step*/, std::vector<float>& gradient) {
+    double squares = 0;
+    for (std::size_t i = 0; i < x.size(); ++i)
+      squares += std::pow(double{gradient[i] + fleet.boards[board].optimum[i] - x[i]}, 2);
+    moved = std::max(moved, std::sqrt(squares / static_cast<double>(x.size())));
+    for (float& value : gradient) value *= 1e-7F;
+  };
+  REQUIRE(fleet.vote(0));
+  CHECK(moved > 0);
+  // Ten steps of at most sqrt(3) step / (3 sqrt(10)) each.
+  CHECK(moved < 1.83 * double{fleet.terms().step});
+}
+
 TEST_CASE("broken rotated votes are left out, with their reason", "[rules]") {
   struct Case {
     void (*tamper)(Voter&);
