@@ -37,13 +37,13 @@ void transform_rows(std::span<int> values, std::size_t columns) {
 
 class RotatedCheck final : public RuleCheck {
  public:
-  explicit RotatedCheck(RotatedState state) : state_(std::move(state)) {}
+  RotatedCheck(Job job, RotatedState state) : job_(std::move(job)), state_(std::move(state)) {}
   std::unique_ptr<RuleCheck> clone() const override {
-    return std::make_unique<RotatedCheck>(state_);
+    return std::make_unique<RotatedCheck>(job_, state_);
   }
 
   void weigh(Voters voters) const override {
-    const std::vector<VoteDefect> defects = defects_of(voters, state_);
+    const std::vector<VoteDefect> defects = defects_of(voters, state_, job_);
     for (std::size_t j = 0; j < voters.size(); ++j)
       voters[j]->weight = defects[j] == VoteDefect::None ? 1 : 0;
   }
@@ -117,7 +117,11 @@ class RotatedCheck final : public RuleCheck {
       return (board == state_.boards.end() ? 0 : board->second.votes) !=
              (history.reset == last ? history.votes : 0);
     });
-    return (has_lost || has_new_suspect || state_.figures.wants_reset != 0) &&
+    const bool has_absent = std::ranges::any_of(state_.boards, [&](const auto& entry) {
+      const auto& [agent, board] = entry;
+      return board.missed >= 4 && std::ranges::count(counted, agent, &Voter::id) == 0;
+    });
+    return (has_lost || has_absent || has_new_suspect || state_.figures.wants_reset != 0) &&
            (last.value == 0 || round.value + 1 - last.value >= 10);
   }
 
@@ -148,6 +152,7 @@ class RotatedCheck final : public RuleCheck {
                                std::to_string(i));
   }
 
+  Job job_;
   RotatedState state_;  // before the open round
 };
 
@@ -155,7 +160,7 @@ class RotatedCheck final : public RuleCheck {
 
 std::unique_ptr<RuleCheck> make_rotated_check(const Job& job, std::size_t dimension,
                                               const Matrices& matrices) {
-  return std::make_unique<RotatedCheck>(RotatedState(or_one_tensor(matrices, dimension), job.seed));
+  return std::make_unique<RotatedCheck>(job, RotatedState(or_one_tensor(matrices, dimension), job.seed));
 }
 
 }  // namespace signet

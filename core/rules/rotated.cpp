@@ -4,7 +4,8 @@
 //
 // The coordinator's remainder is the sum of the agents' carries. Each update therefore says whose
 // votes were counted, and each vote how many of them the carry has taken in. If the numbers differ,
-// a carry was lost, and all carries and the remainder are reset.
+// a carry was lost, and all carries and the remainder are reset. The same happens if a board stays
+// away.
 #include <algorithm>
 #include <bit>
 #include <cstring>
@@ -27,6 +28,9 @@ namespace {
 
 // The carries need some rounds to build up, so a board that keeps restarting must not prevent that.
 constexpr std::uint64_t kRoundsBetweenResets = 10;
+// With fewer, votes that are lost by chance cause so many resets that boards with separate classes
+// lose five points. With ten, a board that counts in every eighth round spoils a regression.
+constexpr std::uint32_t kMissedUntilReset = 5;
 
 /// Votes are saved in place of the remainder, which has 32 bits for each parameter, if that halves
 /// the writes. They need a file of their own, which costs more than it saves with a small model.
@@ -52,7 +56,7 @@ class RotatedRule final : public CountingRule {
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {
     RoundOutcome outcome;
-    const std::vector<VoteDefect> defects = defects_of(voters, state_);
+    const std::vector<VoteDefect> defects = defects_of(voters, state_, job_);
     weigh(voters, defects, outcome.notes);
     const std::vector<Voter*> trusted = complete(voters);
     outcome.of_rotated = tally().majority();
@@ -64,6 +68,7 @@ class RotatedRule final : public CountingRule {
     decide(round, trusted, outcome);
     weigh_samples(voters);
     follow_carries(trusted, outcome.notes);
+    follow_absences(outcome.notes);
     watch_pulls(round, voters, defects, outcome.majority.signs);
     if (is_reset_due(round.next())) reset(round.next());
     if (outcome.statistics.mismatches) keep_votes(round, trusted);
@@ -155,6 +160,20 @@ class RotatedRule final : public CountingRule {
     }
   }
 
+  /// A carry is about its board's last gradient. As a part of the remainder, it stands in for that
+  /// board for a few rounds, but later it pulls the model in an outdated direction.
+  void follow_absences(std::vector<Note>& notes) {
+    for (auto& [agent, board] : state_.boards) {
+      board.missed = board.votes == 0 || state_.counted.contains(agent) ? 0 : board.missed + 1;
+      if (board.missed < kMissedUntilReset || std::exchange(state_.figures.wants_reset, 1U) != 0)
+        continue;
+      notes.push_back({NoteLevel::Info,
+                       "no vote of a board has counted for " + std::to_string(board.missed) +
+                           " rounds, so all carries begin anew",
+                       true});
+    }
+  }
+
   /// The remainder has gathered the bias of a new suspect.
   void watch_pulls(RoundId round, Voters voters, std::span<const VoteDefect> defects,
                    const SignVector& outcome) {
@@ -180,7 +199,7 @@ class RotatedRule final : public CountingRule {
   void reset(RoundId round) {
     state_.figures.reset = round;
     state_.figures.wants_reset = 0;
-    for (auto& [agent, board] : state_.boards) board.votes = 0;
+    for (auto& [agent, board] : state_.boards) board.votes = board.missed = 0;
     state_.tally.clear_remainder();
   }
 

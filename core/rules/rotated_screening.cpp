@@ -21,16 +21,24 @@ VoteDefect own_defect(const Voter& voter, const PullWatch& pulls) {
   return pulls.is_suspect(voter.name) ? VoteDefect::Pulling : VoteDefect::None;
 }
 
+/// Boards whose samples the model fits have almost no gradient, so a board with news may be any
+/// multiple of the median. The limit is therefore only for jobs that have no other guard. The
+/// gradient of a classifier is bounded by its inputs, and boards notice normalised inputs that are
+/// far off.
+bool limits_sizes(const Job& job) {
+  return !has_accuracy(job.model.loss) && job.normalise == Normalise::None;
+}
+
 }  // namespace
 
-std::vector<VoteDefect> defects_of(Voters voters, const RotatedState& state) {
+std::vector<VoteDefect> defects_of(Voters voters, const RotatedState& state, const Job& job) {
   std::vector<VoteDefect> defects;
   std::vector<double> shares, sizes;
   for (const Voter* voter : voters) {
     defects.push_back(own_defect(*voter, state.pulls));
     shares.push_back(double{share_of_samples(voter->data.samples, state.figures.samples_full)});
   }
-  if (std::ranges::count(defects, VoteDefect::None) == 0) return defects;
+  if (!limits_sizes(job) || std::ranges::count(defects, VoteDefect::None) == 0) return defects;
   const double usual_share = median_of(shares);
   const auto size_of = [&](std::size_t j) {
     return double{voters[j]->vote.local} / std::max(shares[j], usual_share);

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/job/job.hpp"
 #include "core/rules/rotated_state.hpp"
 
 namespace signet {
@@ -20,7 +21,7 @@ enum class VoteDefect {
 /// The defect of each of the `voters`. A vote's size is Vote::local. It is compared as a multiple
 /// of the board's share of the samples, or of the median share if that is larger, because the carry
 /// of a small board can be as large as any.
-std::vector<VoteDefect> defects_of(Voters voters, const RotatedState& state);
+std::vector<VoteDefect> defects_of(Voters voters, const RotatedState& state, const Job& job);
 
 /// For the log, after "votes of agent NAME are left out, because".
 std::string_view explanation_of(VoteDefect defect);

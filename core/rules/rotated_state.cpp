@@ -1,5 +1,6 @@
 #include "core/rules/rotated_state.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <cstring>
@@ -42,12 +43,16 @@ RotatedState::RotatedState(Matrices tensors, std::uint64_t seed)
 SharedBytes RotatedState::state(const Bytes& other) const {
   std::vector<SavedBoard> saved;
   saved.reserve(boards.size());
-  for (const auto& [agent, board] : boards)
+  Bytes of_figures = to_bytes(std::as_bytes(std::span(&figures, 1)));
+  for (const auto& [agent, board] : boards) {
     saved.push_back({agent.value, board.votes, board.samples});
+    const ByteView missed = std::as_bytes(std::span(&board.missed, 1));
+    of_figures.insert(of_figures.end(), missed.begin(), missed.end());
+  }
   Bytes first = join_state(pulls.state(), {});
   first = join_state(std::as_bytes(std::span(counted.code)), first);
   first = join_state(std::as_bytes(std::span(saved)), first);
-  first = join_state(std::as_bytes(std::span(&figures, 1)), first);
+  first = join_state(of_figures, first);
   return tally.state(join_state(other, first));
 }
 
@@ -61,18 +66,21 @@ Result<ByteView> RotatedState::restore(ByteView state) {
   }
   const auto [other, of_figures, of_boards, of_counted, of_pulls] = parts;
   Figures saved;
-  if (of_figures.size() == sizeof saved) std::memcpy(&saved, of_figures.data(), sizeof saved);
-  if (of_figures.size() != sizeof saved || !are_valid(saved) ||
-      of_boards.size() % sizeof(SavedBoard) != 0)
+  std::vector<std::uint32_t> missed(of_boards.size() / sizeof(SavedBoard));
+  const bool has_missed = of_figures.size() == sizeof saved + std::span(missed).size_bytes();
+  const bool is_whole = has_missed || of_figures.size() == sizeof saved;
+  if (is_whole) std::memcpy(&saved, of_figures.data(), sizeof saved);
+  if (!is_whole || !are_valid(saved) || of_boards.size() % sizeof(SavedBoard) != 0)
     return Error{ErrorKind::Corrupt, "the saved state of the voting rule is damaged"};
   if (auto restored = tally.restore(state); !restored) return restored.error();
   if (auto restored = pulls.restore(of_pulls); !restored) return restored.error();
   figures = saved;
+  std::ranges::copy(of_figures.subspan(sizeof saved), std::as_writable_bytes(std::span(missed)).begin());
   boards.clear();
   for (std::size_t at = 0; at < of_boards.size(); at += sizeof(SavedBoard)) {
     SavedBoard board{};
     std::memcpy(&board, &of_boards[at], sizeof board);
-    boards[AgentId{board.agent}] = {board.samples, board.votes};
+    boards[AgentId{board.agent}] = {board.samples, board.votes, missed[at / sizeof board]};
   }
   counted.code.clear();
   for (const std::byte byte : of_counted)

@@ -16,7 +16,8 @@ struct RotatedState {
   RotatedState(Matrices tensors, std::uint64_t seed);
 
   /// See VoteRule::state(): [`other` | figures | boards, 16 bytes each | counted | pulls |
-  /// RotatedTally]. The first five parts have a size in front, as by join_state().
+  /// RotatedTally]. The first five parts have a size in front, as by join_state(). The figures end
+  /// with Board::missed of each board, which the states of version 0.11 lack.
   SharedBytes state(const Bytes& other) const;
   Result<ByteView> restore(ByteView state);
 
@@ -31,6 +32,7 @@ struct RotatedState {
   struct Board {
     std::uint64_t samples = 0;
     std::uint32_t votes = 0;  ///< counted since the reset, and thus part of the remainder
+    std::uint32_t missed = 0;  ///< rounds since the last of these votes
   };
 
   Figures figures;

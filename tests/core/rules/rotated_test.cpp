@@ -43,6 +43,27 @@ TEST_CASE("lost votes and late boards need no reset", "[rules]") {
   CHECK(fleet.error() < 0.03);
 }
 
+TEST_CASE("a board that stays away leaves the remainder after five rounds, also across restarts",
+          "[rules]") {
+  RotatedFleet fleet;
+  fleet.play_until(3);
+  for (int round = 3; round < 60; ++round) {
+    fleet.play(0, 0);
+    const Bytes state = fleet.rule->state({}).joined();
+    fleet.rule = make_vote_rule(fleet.job, fleet.dimension);
+    REQUIRE(fleet.rule->restore(state));
+  }
+  CHECK(fleet.resets == Rounds{8});
+  CHECK(fleet.log == "no vote of a board has counted for 5 rounds, so all carries begin anew\n");
+  CHECK(fleet.error(1) < 0.03);
+}
+
+TEST_CASE("a board that misses four rounds in a row causes no reset", "[rules]") {
+  RotatedFleet fleet;
+  for (int round = 0; round < 60; ++round) round % 5 == 0 ? fleet.play() : fleet.play(0, 0);
+  CHECK(fleet.resets.empty());
+}
+
 TEST_CASE("a restart or a missed receipt resets all carries", "[rules]") {
   RotatedFleet fleet;
   fleet.play_until(5);
@@ -118,9 +139,7 @@ TEST_CASE("broken rotated votes are left out, with their reason", "[rules]") {
        {Case{[](Voter& voter) { std::ranges::fill(voter.signs.words(), 0); }, "they were damaged"},
         Case{[](Voter& voter) { voter.vote.pattern ^= 1U; }, "they were damaged"},
         Case{[](Voter& voter) { voter.vote.local = -1; }, "they were damaged"},
-        Case{[](Voter& voter) { voter.vote.pattern = 0; }, "its inputs or targets are far"},
-        Case{[](Voter& voter) { voter.vote.local *= 1000; },
-             "its gradients are over a hundred times"}}) {
+        Case{[](Voter& voter) { voter.vote.pattern = 0; }, "its inputs or targets are far"}}) {
     INFO(reason);
     RotatedFleet fleet;
     fleet.tamper = [change = tamper](std::size_t board, Voter& voter) {
@@ -132,6 +151,18 @@ TEST_CASE("broken rotated votes are left out, with their reason", "[rules]") {
                                 reason));
     CHECK(fleet.error(1) < 0.02);
   }
+}
+
+TEST_CASE("only jobs without classes and without normalised inputs limit the size of a vote",
+          "[rules]") {
+  const bool has_classes = GENERATE(false, true), is_normalised = GENERATE(false, true);
+  RotatedFleet fleet;
+  if (!has_classes) fleet.job.model.loss = LossKind::MeanSquaredError;
+  if (!is_normalised) fleet.job.normalise = Normalise::None;
+  fleet.rule = make_vote_rule(fleet.job, fleet.dimension);
+  fleet.tamper = [](std::size_t board, Voter& voter) { voter.vote.local *= board == 0 ? 1e3F : 1; };
+  fleet.play();
+  CHECK(fleet.saved().counted.contains(AgentId{1}) == (has_classes || is_normalised));
 }
 
 TEST_CASE("a false size counts at most ten times, and no sum overflows", "[rules]") {
