@@ -9,13 +9,6 @@
 
 namespace signet {
 
-double spread_of(const BatchView& batch) {
-  const auto mean_square = [](std::span<const float> values) {
-    return values.empty() ? 0 : sum_of_squares(values) / static_cast<double>(values.size());
-  };
-  return std::max(mean_square(batch.features), mean_square(batch.targets));
-}
-
 void StepGradient::add(double share, std::span<const float> part, bool is_last) {
   const auto factor = static_cast<float>(share / scale);
   for (std::size_t at = 0; at < values.size(); at += kLaneSumBlock) {
@@ -58,7 +51,7 @@ StepGradient BatchGradient::compute(std::span<const std::size_t> drawn, std::spa
   const auto merge = [&](std::size_t part, std::size_t thread) {
     GradientSpace& own = space_.of_thread(thread);
     sum.loss += share_of(part) * own.loss;
-    if (measures_spread_) sum.spread += share_of(part) * spread_of(own.batch.view());
+    if (spread_ != nullptr) sum.spread += share_of(part) * spread_->of(own.batch.view());
     sum.add(share_of(part), part == 0 ? std::span<float>() : own.gradient(), part + 1 == parts);
     if (sum.problem.empty()) sum.problem = own.batch.problem;
   };

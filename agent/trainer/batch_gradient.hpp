@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "agent/trainer/batch_spread.hpp"
 #include "agent/trainer/side_by_side.hpp"
 #include "agent/trainer/workspace.hpp"
 #include "core/data/summary.hpp"
@@ -15,19 +16,13 @@ namespace signet {
 
 class Dataset;
 
-/// Normalised data have a spread of about 1. A board with another unit or a stuck sensor has far
-/// more, and its gradients would outweigh those of all others.
-inline constexpr double kSpreadMax = 100;
-/// The mean square of the features or of the targets, whichever is larger.
-double spread_of(const BatchView& batch);
-
 /// The gradient of a batch is scale * values.
 struct StepGradient {
   std::span<float> values;
   double scale = 1;
   double squares = 0;  ///< of the values
   double loss = 0;
-  double spread = 0;    ///< see spread_of(); 0 unless it is measured
+  double spread = 0;    ///< see BatchSpread; 0 unless it is measured
   std::string problem;  ///< why data could not be read; "" if there was no problem
 
   double length() const { return scale * std::sqrt(squares); }
@@ -44,7 +39,7 @@ class BatchGradient {
   BatchGradient(const Dataset& data, const Normalisation& normalisation, std::size_t parts,
                 Workspace& space, const SideBySide& side);
 
-  void measure_spread() { measures_spread_ = true; }
+  void measure_by(const BatchSpread& spread) { spread_ = &spread; }
   /// The values are valid until the next call.
   StepGradient compute(std::span<const std::size_t> drawn, std::span<const float> x,
                        std::uint64_t seed);
@@ -55,7 +50,7 @@ class BatchGradient {
   std::size_t parts_;
   Workspace& space_;
   const SideBySide& side_;
-  bool measures_spread_ = false;
+  const BatchSpread* spread_ = nullptr;  // null: not measured
   std::vector<float> sum_;  // of the parts; empty if there is only one
 };
 

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "agent/trainer/batch_spread.hpp"
 #include "agent/trainer/held_out.hpp"
 #include "agent/trainer/own_layers.hpp"
 #include "agent/trainer/privacy_budget.hpp"
@@ -137,6 +138,7 @@ class Learner final : public Trainer {
   ReportedSamples reported_;
   std::vector<std::uint32_t> for_recall_;  // see samples_for_recall()
   std::vector<float> class_offsets_;       // empty without training.balance_classes
+  BatchSpread spread_;
   Sampler sampler_;
   std::optional<Secant> secant_;  // none if the job does not use it
   std::unique_ptr<VoteEncoder> encoder_;

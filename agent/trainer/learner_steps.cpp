@@ -52,7 +52,7 @@ std::span<float> Learner::steps_of_rule(RoundId round, std::span<const float> pa
   c.samples = plan_.local_steps * job_.training.batch;
   c.loss = std::numeric_limits<double>::quiet_NaN();
   BatchGradient batch(*data_, normalisation_, prepare_parts(space), space, parts_);
-  if (sizes_count_) batch.measure_spread();
+  if (sizes_count_) batch.measure_by(spread_);
   double spreads = 0, taken = 0;
   const auto gradient_of = [&](std::size_t step, std::span<float> at) -> LocalGradient {
     const RoundId draw{round.value * plan_.local_steps + step};
