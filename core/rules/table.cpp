@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/optim/start_size.hpp"
 #include "core/rules/tensor_shapes.hpp"
 #include "core/signs/rotation.hpp"
 
@@ -76,7 +77,7 @@ std::unique_ptr<RateController> make_rate_controller(const Job& job, const Repli
                                                      bool continues) {
   return RateController::create(
       job.rate, replica.signs_count(), job.stop.rounds,
-      {.parameter_rms = root_mean_square(replica.parameters(), replica.frozen()),
+      {.parameter_rms = start_size(replica.parameters(), replica.frozen()),
        .votes = votes_on(job),
        .start = start_kind(job),
        .agents = job.round.agents,
