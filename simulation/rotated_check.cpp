@@ -43,9 +43,9 @@ class RotatedCheck final : public RuleCheck {
   }
 
   void weigh(Voters voters) const override {
-    const std::vector<VoteDefect> defects = defects_of(voters, state_, job_);
+    const std::vector<VoteVerdict> verdicts = verdicts_on(voters, state_, job_);
     for (std::size_t j = 0; j < voters.size(); ++j)
-      voters[j]->weight = defects[j] == VoteDefect::None ? 1 : 0;
+      voters[j]->weight = verdicts[j] == VoteVerdict::Counted ? 1 : 0;
   }
 
   std::optional<Mismatches> mismatches(RoundId round, Voters voters) const override {

@@ -163,7 +163,7 @@ class CarryCheck final : public RuleCheck {
     return std::make_unique<CarryCheck>(state_, majority_->clone());
   }
 
-  int weight(const Voter& voter) const override { return state_.counts(voter) ? 1 : 0; }
+  int weight(const Voter& voter) const override { return state_.verdict_on(voter) == VoteVerdict::Counted ? 1 : 0; }
   bool carries() const override { return state_.carries(); }
   bool switches() const override { return state_.means && !state_.carries(); }
   ByteView check(const CheckedRound& closed, ByteView state) override {
@@ -214,7 +214,7 @@ class CarryCheck final : public RuleCheck {
          group < saved.units().size(); group += closed.group_step) {
       const bool overflow = std::ranges::any_of(closed.voters, [&](const Voter* voter) {
         const Overflows& own = voter->vote.overflows;
-        return state_.counts(*voter) && group / 8 < own.size() &&
+        return weight(*voter) != 0 && group / 8 < own.size() &&
                (own[group / 8] >> group % 8 & 1) != 0;
       });
       const int change = overflow ? 1 : (closed.round.value + group) % 4 == 0 ? -1 : 0;

@@ -65,7 +65,7 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.repeats = m.statistics.repeats();
   conduct.dimension = machine.replica().signs_count();
   conduct.dissent = m.statistics.dissent();
-  conduct.weight = m.weight;
+  conduct.verdicts = m.verdicts;
   conduct.resyncs = m.statistics.resyncs();
   conduct.wrong_digests = m.statistics.refused(RefusalReason::WrongDigest);
   conduct.malformed = m.statistics.refused(RefusalReason::Malformed);

@@ -52,8 +52,7 @@ std::string signs(const Conduct& c) {
 }
 
 std::string counting(const Conduct& c) {
-  if (c.weight < 0) return "its votes are counted inverted";
-  return c.weight == 0 && c.votes >= kVotesToJudge ? "its votes do not count" : "";
+  return c.verdicts.remark();
 }
 
 std::string replica(const Conduct& c) {

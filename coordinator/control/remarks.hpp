@@ -6,6 +6,7 @@
 #include <string>
 
 #include "coordinator/control/states.hpp"
+#include "core/rules/verdict.hpp"
 #include "core/vote/dissent.hpp"
 #include "core/vote/first_votes.hpp"
 
@@ -61,7 +62,7 @@ struct Conduct {
   std::uint64_t repeats = 0;   ///< successive votes with the same signs
   std::size_t dimension = 0;   ///< number of parameters
   Dissent dissent;
-  std::int64_t weight = 1;  ///< weight of its votes
+  VerdictCounts verdicts;
   std::uint64_t resyncs = 0, wrong_digests = 0, malformed = 0;
   std::string misfit;        ///< why its data were refused
   std::string abstention;    ///< reason of its last answer, if that was an abstention; otherwise ""

@@ -104,7 +104,7 @@ void RoundMachine::count_vote(Instant now, Member& member, const Vote& vote) {
   if (!member.voted()) return count_abstention(member, vote, follows_pause);
   member.statistics.on_vote(vote, member.signs);
   member.keep(vote, vote_signs_count());
-  out_.note_on_votes(rule_->add(member, 1));
+  rule_->add(member, 1);
 }
 
 /// What votes and abstentions have in common.

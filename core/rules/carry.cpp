@@ -3,7 +3,6 @@
 // with data.distribution = "auto" begins with the plain majority, and changes to this rule when its
 // agents disagree (Disagreement).
 #include <algorithm>
-#include <bit>
 #include <cmath>
 #include <utility>
 
@@ -72,19 +71,10 @@ class CarryRule final : public CountingRule {
         job_(job),
         state_(job, dimension, matrices) {}
 
-  std::vector<Note> add(Voter& voter, int /*weight*/) override {
-    if (!state_.carries()) {
-      count(voter, 1);
-      return note_older(voter);
-    }
-    voter.weight = state_.counts(voter) ? 1 : 0;
-    if (voter.vote.pattern == 0) return note_older(voter);
-    if (has_pattern(voter.signs, voter.vote.pattern) || !std::has_single_bit(++voter.oversized))
-      return {};
-    return {{NoteLevel::Warning,
-             "agent " + voter.name + " sent damaged votes (" + std::to_string(voter.oversized) +
-                 " so far), which were left out; check that board for faulty software or RAM",
-             true}};
+  void add(Voter& voter, int /*weight*/) override {
+    voter.verdict = state_.verdict_on(voter);
+    voter.weight = voter.verdict == VoteVerdict::Counted ? 1 : 0;
+    if (!state_.carries()) count(voter, 1);
   }
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {
@@ -136,17 +126,6 @@ class CarryRule final : public CountingRule {
   }
 
  private:
-  std::vector<Note> note_older(const Voter& voter) {
-    if (voter.vote.carries || std::exchange(older_logged_, true)) return {};
-    return {{NoteLevel::Warning,
-             "agent " + voter.name +
-                 " runs a version too old for the voting rule \"votes with a carry\", so " +
-                 (state_.means ? "its votes count in only one round out of eight"
-                               : "plain majority voting is used while this agent takes part") +
-                 "; upgrade the agent (only the first such agent is logged)",
-             true}};
-  }
-
   RoundOutcome close_plain(RoundId round, Voters voters) {
     if (state_.carries())
       for (Voter* voter : voters) count(*voter, voter->weight);
@@ -171,13 +150,7 @@ class CarryRule final : public CountingRule {
     RoundOutcome outcome{state_.means->decide(votes, state_.dither(round)),
                          carried_statistics_of(round, trusted)};
     keep_votes(votes);
-    for (const std::string& name : state_.pulls.observe(pulling, outcome.majority.signs))
-      outcome.notes.push_back(
-          {NoteLevel::Warning,
-           "agent " + name +
-               " keeps pulling the model in one direction while the loss rises; its votes are "
-               "ignored until it stops doing so. Check that agent's data and program",
-           true});
+    state_.pulls.observe(pulling, outcome.majority.signs);
     return outcome;
   }
 
@@ -233,7 +206,6 @@ class CarryRule final : public CountingRule {
   Job job_;
   CarryState state_;
   Bytes votes_;  // for take_votes()
-  bool older_logged_ = false;
 };
 
 }  // namespace

@@ -33,16 +33,24 @@ CarryState::CarryState(const Job& job, std::size_t signs, Matrices of_model)
     : seed(job.seed),
       dimension(signs),
       momentum(momentum_of_means(job)),
+      is_normalised(job.normalise != Normalise::None),
       matrices(std::move(of_model)),
       pulls(signs, {.tolerance = pull_tolerance(job)}) {
   if (vote_feedback(job) == FeedbackKind::Carry) begin_search();
 }
 
-// A plain sign stands for a whole unit, which is about eight times a usual gradient.
-bool CarryState::counts(const Voter& voter) const {
-  if (!carries()) return true;
-  if (voter.vote.pattern == 0) return voter.vote.round.value % 8 == 0;
-  return has_pattern(voter.signs, voter.vote.pattern) && !pulls.is_suspect(voter.name);
+VoteVerdict CarryState::verdict_on(const Voter& voter) const {
+  if (!carries()) return VoteVerdict::Counted;
+  const Vote& vote = voter.vote;
+  if (vote.pattern != 0) {
+    if (!has_pattern(voter.signs, vote.pattern)) return VoteVerdict::Damaged;
+    return pulls.is_suspect(voter.name) ? VoteVerdict::Pulling : VoteVerdict::Counted;
+  }
+  // A plain sign stands for a whole unit, which is about eight times a usual gradient.
+  if (vote.round.value % 8 == 0) return VoteVerdict::Counted;
+  // Only normalised inputs can be far off. Earlier terms ask for an agreement, or for overflows.
+  const bool is_far_off = is_normalised && !vote.agreement && vote.overflows.empty();
+  return is_far_off ? VoteVerdict::FarOff : VoteVerdict::NoCarry;
 }
 
 std::uint32_t CarryState::dither(RoundId round) const {

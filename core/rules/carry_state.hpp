@@ -17,8 +17,8 @@ struct CarryState {
 
   /// Whether the votes of the open round have a carry.
   bool carries() const { return means && !means->probing(); }
-  /// Whether a vote counts in the open round.
-  bool counts(const Voter& voter) const;
+  /// For a vote of the open round.
+  VoteVerdict verdict_on(const Voter& voter) const;
   /// For VoteMeans::decide().
   std::uint32_t dither(RoundId round) const;
   /// Leaves the plain majority.
@@ -32,6 +32,7 @@ struct CarryState {
   std::uint64_t seed;
   std::size_t dimension;
   double momentum;  ///< of VoteMeans
+  bool is_normalised;
   Matrices matrices;
 
   struct Figures {

@@ -2,7 +2,6 @@
 // that votes at random has weight 0, and the votes of one that is wrong in most signs count
 // reversed.
 #include <algorithm>
-#include <bit>
 #include <cstdlib>
 #include <utility>
 
@@ -13,22 +12,10 @@ namespace signet {
 
 namespace {
 
-int sign_of(int weight) {
-  return (weight > 0 ? 1 : 0) - (weight < 0 ? 1 : 0);
-}
-
-Note note_on_sign(const Voter& voter) {
-  const std::string who = "agent " + voter.name;
-  if (voter.weight > 0)
-    return {NoteLevel::Info, who + " agrees with the others: its votes count", true};
-  if (voter.weight == 0)
-    return {NoteLevel::Warning,
-            who + " agrees with the others only at chance level: its votes do not count", true};
-  return {NoteLevel::Warning,
-          who +
-              " disagrees with the other agents on most gradient signs, so the coordinator inverts "
-              "its votes; check whether its data differ from theirs",
-          true};
+VoteVerdict verdict_by(const VoterTrust& trust, const std::string& name) {
+  const int weight = trust.weight(name);
+  if (weight != 0) return weight > 0 ? VoteVerdict::Counted : VoteVerdict::Reversed;
+  return trust.rounds(name) < VoterTrust::kProbation ? VoteVerdict::Unproven : VoteVerdict::Random;
 }
 
 /// A closed round changes the weights of the next one, so that a vote is counted when it arrives.
@@ -44,20 +31,16 @@ class LearnedWeightsRule final : public VoteRule {
     expect(std::max<std::uint64_t>(1, total));
   }
   void expect(std::uint64_t weight) override { inner_->expect(weight); }
-  std::vector<Note> add(Voter& voter, int weight) override {
-    return inner_->add(voter, weight * trust_.weight(voter.name));
+  void add(Voter& voter, int weight) override {
+    inner_->add(voter, weight * trust_.weight(voter.name));
+    voter.verdict = verdict_by(trust_, voter.name);
   }
   bool can_decide() const override { return inner_->can_decide(); }
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {
     RoundOutcome outcome = inner_->close(round, voters, step);
     trust_.observe(round, named_signs(voters));
-    for (Voter* voter : voters) {
-      const int before = std::exchange(voter->weight, trust_.weight(voter->name));
-      // An agent may change sides again and again: only powers of two are logged.
-      if (sign_of(voter->weight) != sign_of(before) && std::has_single_bit(++voter->turns))
-        outcome.notes.push_back(note_on_sign(*voter));
-    }
+    for (Voter* voter : voters) voter->weight = trust_.weight(voter->name);
     return outcome;
   }
   VoteTerms terms(RoundId round) const override { return inner_->terms(round); }

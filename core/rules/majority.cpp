@@ -41,10 +41,7 @@ class MajorityRule final : public CountingRule {
  public:
   using CountingRule::CountingRule;
 
-  std::vector<Note> add(Voter& voter, int weight) override {
-    count(voter, weight);
-    return {};
-  }
+  void add(Voter& voter, int weight) override { count(voter, weight); }
   RoundOutcome close(RoundId round, Voters voters, bool /*step*/) override {
     return close_by_tally(round, voters);
   }

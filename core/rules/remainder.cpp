@@ -61,16 +61,10 @@ class RemainderRule final : public CountingRule {
         settings_(job),
         feedback_(settings_.first_feedback(dimension)) {}
 
-  std::vector<Note> add(Voter& voter, int weight) override {
+  void add(Voter& voter, int weight) override {
     const bool oversized = settings_.is_oversized(voter, feedback_.width());
     count(voter, oversized ? 0 : weight, &feedback_);
-    // The first one is not logged: after a snapshot, an honest agent may not know the noise yet.
-    if (!oversized || ++voter.oversized == 1 || !std::has_single_bit(voter.oversized)) return {};
-    return {{NoteLevel::Warning,
-             "agent " + voter.name + " sent " + std::to_string(voter.oversized) +
-                 " votes above the size limit (they encode too large a parameter change), so they "
-                 "were ignored; check that agent's software and RAM",
-             true}};
+    voter.verdict = oversized ? VoteVerdict::Oversized : VoteVerdict::Counted;
   }
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {

@@ -7,7 +7,6 @@
 // a carry was lost, and all carries and the remainder are reset. The same happens if a board stays
 // away.
 #include <algorithm>
-#include <bit>
 #include <cstring>
 #include <deque>
 #include <utility>
@@ -52,12 +51,12 @@ class RotatedRule final : public CountingRule {
         state_(or_one_tensor(matrices, dimension), job.seed) {}
 
   /// The size limit needs all votes, so they are weighed and counted at the end.
-  std::vector<Note> add(Voter& /*voter*/, int /*weight*/) override { return {}; }
+  void add(Voter& /*voter*/, int /*weight*/) override {}
 
   RoundOutcome close(RoundId round, Voters voters, bool step) override {
     RoundOutcome outcome;
-    const std::vector<VoteDefect> defects = defects_of(voters, state_, job_);
-    weigh(voters, defects, outcome.notes);
+    const std::vector<VoteVerdict> verdicts = verdicts_on(voters, state_, job_);
+    weigh(voters, verdicts);
     const std::vector<Voter*> trusted = complete(voters);
     outcome.of_rotated = tally().majority();
     outcome.majority = {SignVector(dimension_), {}, outcome.of_rotated->margin};
@@ -69,7 +68,7 @@ class RotatedRule final : public CountingRule {
     weigh_samples(voters);
     follow_carries(trusted, outcome.notes);
     follow_absences(outcome.notes);
-    watch_pulls(round, voters, defects, outcome.majority.signs);
+    watch_pulls(round, voters, verdicts, outcome.majority.signs);
     if (is_reset_due(round.next())) reset(round.next());
     if (outcome.statistics.mismatches) keep_votes(round, trusted);
     return outcome;
@@ -113,19 +112,12 @@ class RotatedRule final : public CountingRule {
   }
 
  private:
-  void weigh(Voters voters, std::span<const VoteDefect> defects, std::vector<Note>& notes) {
+  void weigh(Voters voters, std::span<const VoteVerdict> verdicts) {
     // Otherwise all votes count, as in the other rules.
-    const bool leaves_out = std::ranges::count(defects, VoteDefect::None) > 0;
+    const bool leaves_out = std::ranges::count(verdicts, VoteVerdict::Counted) > 0;
     for (std::size_t j = 0; j < voters.size(); ++j) {
-      Voter& voter = *voters[j];
-      const bool counts = defects[j] == VoteDefect::None || !leaves_out;
-      count(voter, counts ? 1 : 0);
-      if (counts || !std::has_single_bit(++voter.oversized)) continue;
-      notes.push_back({NoteLevel::Warning,
-                       "votes of agent " + voter.name + " are left out (" +
-                           std::to_string(voter.oversized) + " so far), because " +
-                           std::string(explanation_of(defects[j])),
-                       true});
+      voters[j]->verdict = leaves_out ? verdicts[j] : VoteVerdict::Counted;
+      count(*voters[j], voters[j]->verdict == VoteVerdict::Counted ? 1 : 0);
     }
   }
 
@@ -175,12 +167,12 @@ class RotatedRule final : public CountingRule {
   }
 
   /// The remainder has gathered the bias of a new suspect.
-  void watch_pulls(RoundId round, Voters voters, std::span<const VoteDefect> defects,
+  void watch_pulls(RoundId round, Voters voters, std::span<const VoteVerdict> verdicts,
                    const SignVector& outcome) {
     std::deque<SignVector> samples;
     std::vector<PullWatch::Voter> watched;
     for (std::size_t j = 0; j < voters.size(); ++j) {
-      if (defects[j] != VoteDefect::None && defects[j] != VoteDefect::Pulling) continue;
+      if (verdicts[j] != VoteVerdict::Counted && verdicts[j] != VoteVerdict::Pulling) continue;
       const Voter& voter = *voters[j];
       samples.push_back(state_.sample.undo(state_.tally.rotation(), round, voter.signs));
       const std::uint64_t weight = counted_samples(voter.data.samples, state_.figures.samples_full);

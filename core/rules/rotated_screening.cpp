@@ -14,11 +14,11 @@ namespace {
 constexpr double kRotatedSizeMost = 100;
 constexpr double kSizeInUnitMost = 10, kUnitMax = 1e18;
 
-VoteDefect own_defect(const Voter& voter, const PullWatch& pulls) {
-  if (voter.vote.pattern == 0) return VoteDefect::FarOff;
+VoteVerdict own_verdict(const Voter& voter, const PullWatch& pulls) {
+  if (voter.vote.pattern == 0) return VoteVerdict::FarOff;
   const bool is_whole = has_pattern(voter.signs, voter.vote.pattern) && voter.vote.local >= 0;
-  if (!is_whole) return VoteDefect::Damaged;
-  return pulls.is_suspect(voter.name) ? VoteDefect::Pulling : VoteDefect::None;
+  if (!is_whole) return VoteVerdict::Damaged;
+  return pulls.is_suspect(voter.name) ? VoteVerdict::Pulling : VoteVerdict::Counted;
 }
 
 /// Boards whose samples the model fits have almost no gradient, so a board with news may be any
@@ -31,41 +31,24 @@ bool limits_sizes(const Job& job) {
 
 }  // namespace
 
-std::vector<VoteDefect> defects_of(Voters voters, const RotatedState& state, const Job& job) {
-  std::vector<VoteDefect> defects;
+std::vector<VoteVerdict> verdicts_on(Voters voters, const RotatedState& state, const Job& job) {
+  std::vector<VoteVerdict> verdicts;
   std::vector<double> shares, sizes;
   for (const Voter* voter : voters) {
-    defects.push_back(own_defect(*voter, state.pulls));
+    verdicts.push_back(own_verdict(*voter, state.pulls));
     shares.push_back(double{share_of_samples(voter->data.samples, state.figures.samples_full)});
   }
-  if (!limits_sizes(job) || std::ranges::count(defects, VoteDefect::None) == 0) return defects;
+  if (!limits_sizes(job) || std::ranges::count(verdicts, VoteVerdict::Counted) == 0) return verdicts;
   const double usual_share = median_of(shares);
   const auto size_of = [&](std::size_t j) {
     return double{voters[j]->vote.local} / std::max(shares[j], usual_share);
   };
   for (std::size_t j = 0; j < voters.size(); ++j)
-    if (defects[j] == VoteDefect::None) sizes.push_back(size_of(j));
+    if (verdicts[j] == VoteVerdict::Counted) sizes.push_back(size_of(j));
   const double limit = kRotatedSizeMost * median_of(std::move(sizes));
   for (std::size_t j = 0; j < voters.size(); ++j)
-    if (defects[j] == VoteDefect::None && size_of(j) > limit) defects[j] = VoteDefect::Oversized;
-  return defects;
-}
-
-std::string_view explanation_of(VoteDefect defect) {
-  switch (defect) {
-    case VoteDefect::FarOff:
-      return "its inputs or targets are far from those of the other boards; check its sensors and "
-             "their units";
-    case VoteDefect::Damaged:
-      return "they were damaged; check that board for faulty software or RAM";
-    case VoteDefect::Oversized:
-      return "its gradients are over a hundred times those of the other boards; check its data and "
-             "program";
-    case VoteDefect::Pulling:
-      return "it keeps pulling the model in one direction; check its data and program";
-    case VoteDefect::None: break;
-  }
-  return "";
+    if (verdicts[j] == VoteVerdict::Counted && size_of(j) > limit) verdicts[j] = VoteVerdict::Oversized;
+  return verdicts;
 }
 
 float common_unit(Voters voters) {

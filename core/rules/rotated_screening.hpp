@@ -2,7 +2,6 @@
 // would push the model for the rest of the run.
 #pragma once
 
-#include <string_view>
 #include <vector>
 
 #include "core/job/job.hpp"
@@ -10,21 +9,10 @@
 
 namespace signet {
 
-enum class VoteDefect {
-  None,
-  FarOff,     ///< the agent says that its inputs are far from those of the fleet
-  Damaged,    ///< the signs lack their pattern, or the size is negative
-  Oversized,  ///< the size is over a hundred times the usual one
-  Pulling,    ///< the agent is a suspect of PullWatch
-};
-
-/// The defect of each of the `voters`. A vote's size is Vote::local. It is compared as a multiple
+/// The verdict on each of the `voters`. A vote's size is Vote::local. It is compared as a multiple
 /// of the board's share of the samples, or of the median share if that is larger, because the carry
 /// of a small board can be as large as any.
-std::vector<VoteDefect> defects_of(Voters voters, const RotatedState& state, const Job& job);
-
-/// For the log, after "votes of agent NAME are left out, because".
-std::string_view explanation_of(VoteDefect defect);
+std::vector<VoteVerdict> verdicts_on(Voters voters, const RotatedState& state, const Job& job);
 
 /// u: the mean size of these votes, each of which counts at most as ten times their median. It is
 /// small enough for all sums of a round to be finite. `voters` must not be empty.

@@ -1,5 +1,6 @@
 #include "core/rules/vote_rule.hpp"
 
+#include <algorithm>
 #include <cstring>
 
 namespace signet {
@@ -25,6 +26,17 @@ Result<std::pair<ByteView, ByteView>> split_state(ByteView state) {
         ErrorKind::Corrupt,
         "cannot resume the run: its saved state (learning rate and vote weights) is truncated"};
   return std::pair(state.subspan(sizeof size, size), state.subspan(sizeof size + size));
+}
+
+void record_verdicts(Voters voters, std::vector<Note>& notes) {
+  const bool all_count = std::ranges::none_of(voters, [](const Voter* voter) {
+    return voter->verdict == VoteVerdict::Counted || voter->verdict == VoteVerdict::Reversed;
+  });
+  for (Voter* voter : voters) {
+    if (all_count) voter->verdict = VoteVerdict::Counted;
+    if (auto note = voter->verdicts.add(voter->verdict, voter->name))
+      notes.push_back(*std::move(note));
+  }
 }
 
 std::vector<VoterTrust::Voter> named_signs(Voters voters) {

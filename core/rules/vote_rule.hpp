@@ -40,8 +40,9 @@ class VoteRule {
   /// vote. The default is round.agents. It affects only the speed.
   virtual void expect(std::uint64_t weight) = 0;
   /// Counts a vote when it arrives, with `weight` unless the rule has another, and sets
-  /// voter.weight. The signs must not change until the next open_round(). Returns log lines.
-  virtual std::vector<Note> add(Voter& voter, int weight) = 0;
+  /// its weight and verdict, unless close() does. The signs must not change until the next
+  /// open_round().
+  virtual void add(Voter& voter, int weight) = 0;
   /// False if the votes so far cannot decide a step, however many they are.
   virtual bool can_decide() const = 0;
   /// Closes the round of all `voters` that were added. Without a `step`, the outcome is not
@@ -66,6 +67,10 @@ class VoteRule {
   /// state().rest() again, and returns the signs of the step. Fails with Corrupt.
   virtual Result<SignVector> recount(RoundId round, ByteView votes);
 };
+
+/// Counts the verdicts of a closed round, and adds their lines for the log to `notes`. If the rule
+/// has left out all votes, it has used them all, and their verdicts become Counted.
+void record_verdicts(Voters voters, std::vector<Note>& notes);
 
 /// [size of `other`, u32 | other | own]. split_state() fails with Corrupt.
 Bytes join_state(ByteView other, ByteView own);

@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 
+#include "core/rules/verdict.hpp"
 #include "core/signs/sign_vector.hpp"
 #include "core/wire/messages.hpp"
 
@@ -20,10 +21,9 @@ struct Voter {
   SignVector signs, abstained;
   SignVector opposite;  ///< its reversed signs, if its vote counts reversed
   int weight = 1;       ///< 0: ignored, negative: reversed
+  VoteVerdict verdict = VoteVerdict::Counted;
 
-  // Whole run:
-  std::uint64_t turns = 0;      ///< changes between normal, ignored and reversed votes
-  std::uint64_t oversized = 0;  ///< votes beyond the size limit, far off, or without their pattern
+  VerdictCounts verdicts;  ///< of the whole run, since the coordinator started
 };
 
 /// Sorted by name, so that no result depends on the order of arrival.

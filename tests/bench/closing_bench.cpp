@@ -78,7 +78,7 @@ class VotingMachine {
   /// The vote on a change of 0, so that it is within the size limit.
   void draw_vote(std::size_t agent, RoundId round) {
     const Member& member = machine_->roster().members().at("agent-" + std::to_string(agent));
-    SIGNET_CHECK(member.oversized == 0, "every vote counts");
+    SIGNET_CHECK(member.verdict == VoteVerdict::Counted, "every vote counts");
     if (carries_) {
       values_.assign(kDimension, 0);
       PackedSigns packed;

@@ -261,7 +261,7 @@ TEST_CASE("a lower weight is shown if the job weights votes", "[coordinator][con
   const AgentAnswer liar = agent_of(fixture, "liar");
   CHECK(liar.weight < 0);
   CHECK(liar.remark.find("votes against the others (") == 0);
-  CHECK(liar.remark.find("; its votes are counted inverted") != std::string::npos);
+  CHECK(liar.remark.find(" of its votes were inverted, because") != std::string::npos);
 }
 
 TEST_CASE("answers about a large fleet have several parts, with each agent once",

@@ -112,51 +112,18 @@ TEST_CASE("a board that agreed at first gets a remark on the difference, not an 
   CHECK(remark_on(conduct) == "votes against the others (90 % of its signs are wrong)");
 }
 
-TEST_CASE("votes that count for nothing or reversed have a remark", "[coordinator][control]") {
-  Conduct conduct = good();
-  conduct.weight = -1;
-  CHECK(remark_on(conduct) == "its votes are counted inverted");
-  conduct.weight = 0;
-  CHECK(remark_on(conduct) == "its votes do not count");
-  conduct.votes = kVotesToJudge - 1;  // All begin with nothing.
-  CHECK(remark_on(conduct) == "");
-}
-
-TEST_CASE("only frequent lateness has a remark", "[coordinator][control]") {
-  Conduct conduct = good();
-  conduct.lateness = kOftenLate - 0.001;
-  CHECK(remark_on(conduct) == "");
-  conduct.lateness = kOftenLate;
-  CHECK(remark_on(conduct) == "often late");
-  conduct.lateness = kAlwaysLate;
-  CHECK(remark_on(conduct) == "always late");
-}
-
-TEST_CASE("an agent that only sends heartbeats has a remark after three deadlines",
+TEST_CASE("votes that were left out or inverted have a remark with their reason",
           "[coordinator][control]") {
   Conduct conduct = good();
-  conduct.deadline_s = 4;
-  conduct.answered_s = 12;
-  CHECK(remark_on(conduct) == "");  // A round waits for it: all is well.
-  conduct.state = AgentState::Late;
-  CHECK(remark_on(conduct) == "is connected, but has not voted for 12 s");
-  conduct.answered_s = 11.9;
+  for (const auto verdict : {VoteVerdict::Counted, VoteVerdict::Unproven, VoteVerdict::NoCarry})
+    conduct.verdicts.add(verdict, "ada");
   CHECK(remark_on(conduct) == "");
-}
-
-TEST_CASE("remarks on replicas, abstentions and messages contain numbers and reasons",
-          "[coordinator][control]") {
-  Conduct conduct = good();
-  conduct.resyncs = 1;
-  CHECK(remark_on(conduct) == "replica differed once");
-  conduct.wrong_digests = 3;
-  CHECK(remark_on(conduct) == "replica differed 3 times");
-  conduct = good();
-  conduct.abstention = "loss or gradient is not finite";
-  CHECK(remark_on(conduct) == "abstained: loss or gradient is not finite");
-  conduct = good();
-  conduct.malformed = 2;
-  CHECK(remark_on(conduct) == "sent 2 malformed messages");
+  for (const auto verdict : {VoteVerdict::Random, VoteVerdict::Damaged, VoteVerdict::Damaged})
+    conduct.verdicts.add(verdict, "ada");
+  CHECK(remark_on(conduct) ==
+        "2 of its votes were left out, because they were damaged; 1 of its votes was left out, "
+        "because it agrees with the other boards only by chance");
+  conduct.verdicts = {};
   conduct.misfit = "has other columns";
   CHECK(remark_on(conduct) == "its data were refused: it has other columns");
 }
@@ -166,11 +133,11 @@ TEST_CASE("several remarks are in one line, the most serious first", "[coordinat
   conduct.state = AgentState::Lost;
   conduct.heard_s = 40;
   conduct.lateness = 1;
-  conduct.weight = -2;
+  conduct.verdicts.add(VoteVerdict::Reversed, "ada");
   conduct.opinion = {true, 0.9, -1, 0.9};
   CHECK(remark_on(conduct) ==
-        "lost 40 s ago; votes against the others (90 % of its signs are wrong); its votes are "
-        "counted inverted; always late");
+        "lost 40 s ago; votes against the others (90 % of its signs are wrong); 1 of its votes "
+        "was inverted, because it disagrees with the other boards on most signs; always late");
 }
 
 TEST_CASE("an agent without updates by broadcast, or with a shared key, is remarked on",

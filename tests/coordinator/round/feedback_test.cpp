@@ -167,8 +167,8 @@ TEST_CASE("a vote above the size limit changes neither outcome nor feedback",
     REQUIRE(lied_to.saved.size() == round + 1);
     CHECK(lied_to.saved.back()->signs == without.saved.back()->signs);
   }
-  REQUIRE(lied_to.warnings.size() == 3);
-  CHECK(lied_to.warnings.back().starts_with("agent cid sent 8 votes above the size limit"));
+  REQUIRE(lied_to.warnings.size() == 4);
+  CHECK(lied_to.warnings.back().starts_with("votes of agent cid are left out (8 so far)"));
 }
 
 TEST_CASE("learned weights do not go together with votes on differences",

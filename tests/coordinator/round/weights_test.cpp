@@ -79,10 +79,9 @@ TEST_CASE("RoundMachine weights votes by the agents' mismatches, and logs revers
     vote_all(fixture);
     CHECK(fixture.saved.back()->voters == 5);
   }
-  CHECK(
-      fixture.warned("agent mal disagrees with the other agents on most gradient signs, so the "
-                     "coordinator inverts its votes"));
-  CHECK(fixture.warnings.size() == 1);
+  CHECK(fixture.warned(
+      "votes of agent mal are inverted (16 so far), because it disagrees with the other boards"));
+  CHECK(fixture.warnings.size() == 5);
   CHECK(fixture.member(kLiar).weight < 0);
   for (const auto& name : kHonest) CHECK(fixture.member(name).weight > 0);
 

@@ -48,7 +48,8 @@ struct Boards {
       statistics.add(gradient);
     }
     EncodedVote encoded{round, 1, 1, {}, specs[j].samples, statistics.halves()};
-    encoders[j]->use_terms(j == older ? VoteTerms{} : rule->terms(round), {});
+    encoded.far_off = j == far_off;
+    encoders[j]->use_terms(j == behind ? VoteTerms{.compare = true} : rule->terms(round), {});
     encoders[j]->encode(statistics.mean_gradient(), rng.next(), encoded);
     agents[j].signs = encoded.signs.signs;
     Vote& vote = agents[j].vote;
@@ -57,7 +58,7 @@ struct Boards {
     for (std::size_t i = 0; i < kDimension; ++i)
       vote.loss += std::pow(x[i] - specs[j].goal * direction(i), 2.0F) / 2;
     vote.loss = steady_loss.value_or(vote.loss);
-    vote.carries = j != older;
+    vote.carries = true;
     vote.agreement = encoded.agreement;
     vote.overflows = encoded.overflows;
     vote.pattern = encoded.pattern;
@@ -69,9 +70,10 @@ struct Boards {
       for (std::size_t j = 0; j < agents.size(); ++j) {
         encode(j);
         if (j == 0 && lie) lie(agents[j].signs);
-        keep(rule->add(agents[j], 1));
+        rule->add(agents[j], 1);
       }
-      const RoundOutcome outcome = rule->close(round, voters, true);
+      RoundOutcome outcome = rule->close(round, voters, true);
+      record_verdicts(voters, outcome.notes);
       keep(outcome.notes);
       apply_step(x, kRate, outcome.majority.signs, outcome.majority.ties);
     }
@@ -86,7 +88,7 @@ struct Boards {
   bool carries() const { return rule->terms(round).carry; }
   void keep(const std::vector<Note>& more) {
     for (const Note& note : more) {
-      CHECK(note.about_agent == note.text.starts_with("agent "));
+      CHECK(note.about_agent == note.text.starts_with("votes of agent "));
       notes += note.text + "\n";
     }
   }
@@ -98,7 +100,8 @@ struct Boards {
   std::vector<Voter> agents;
   std::vector<Voter*> voters;
   std::vector<std::unique_ptr<VoteEncoder>> encoders;
-  std::size_t older = SIZE_MAX;          ///< the board that knows no carry
+  std::size_t behind = SIZE_MAX;  ///< the board that still has the first terms
+  std::size_t far_off = SIZE_MAX;
   std::function<void(SignVector&)> lie;  ///< of the first board
   std::optional<float> steady_loss;
   SignStatistics statistics{kDimension};
@@ -138,25 +141,20 @@ TEST_CASE("with a carry, boards count by their samples, up to 32 median boards",
   CHECK_FALSE(claimed.noted("keeps pulling"));
 }
 
-TEST_CASE("an older agent keeps the plain majority, or counts less if it comes late", "[rules]") {
+TEST_CASE("a vote without a carry counts in every eighth round, and the log says why", "[rules]") {
   Boards boards({{1}, {1}, {1}, {-4}, {1}});
-  boards.older = 4;
-  boards.play(100);
-  CHECK_FALSE(boards.carries());
-  CHECK(
-      boards.noted("agent b4 runs a version too old for the voting rule \"votes with a carry\", so "
-                   "plain majority"));
-
-  boards.older = SIZE_MAX;
-  boards.play(40);
+  boards.play(140);
   REQUIRE(boards.carries());
-  boards.older = 4;
-  int counted = 0;
-  for (int round = 0; round < 80; ++round) {
-    boards.play(1);
-    counted += boards.agents[4].weight;
-  }
-  CHECK(counted == 10);
+  boards.behind = 0;
+  boards.far_off = 4;
+  boards.play(80);
+  CHECK(boards.agents[0].verdicts.of(VoteVerdict::NoCarry) == 70);
+  CHECK(boards.agents[0].verdicts.remark().empty());
+  CHECK(boards.agents[4].verdicts.of(VoteVerdict::Counted) == 150);
+  CHECK(boards.noted(
+      "votes of agent b4 are left out (64 so far), because its inputs or targets are far from "
+      "those of the other boards; check its sensors and their units"));
+  CHECK(boards.agents[4].verdicts.remark().starts_with("70 of its votes were left out"));
 }
 
 TEST_CASE("damaged votes with a carry are left out, and their agent is named", "[rules]") {
@@ -165,8 +163,8 @@ TEST_CASE("damaged votes with a carry are left out, and their agent is named", "
   REQUIRE(boards.carries());
   boards.lie = [](SignVector& signs) { signs = SignVector(kDimension); };
   boards.play(300);
-  CHECK(boards.agents[0].oversized == 300);
-  CHECK(boards.noted("agent b0 sent damaged votes"));
+  CHECK(boards.agents[0].verdicts.of(VoteVerdict::Damaged) == 300);
+  CHECK(boards.noted("votes of agent b0 are left out (256 so far), because they were damaged"));
   CHECK(boards.position() == Approx(0.5).margin(0.05));
 }
 
@@ -192,10 +190,7 @@ TEST_CASE("an agent that keeps pulling is left out, also after a restart or a ne
   REQUIRE(boards.carries());
   boards.lie = pull_upwards;
   boards.play(40);
-  CHECK(
-      boards.notes.ends_with("agent b0 keeps pulling the model in one direction while the loss "
-                             "rises; its votes are ignored until it stops doing so. Check that "
-                             "agent's data and program\n"));
+  CHECK(boards.noted("votes of agent b0 are left out (1 so far), because it keeps pulling"));
 
   const Bytes state = boards.rule->state({}).joined();
   boards.rule = make_vote_rule(boards.job, kDimension);

@@ -109,6 +109,7 @@ struct RotatedFleet {
       if (vote(j) && j != lost) voters.push_back(&boards[j].voter);
     for (Voter* voter : voters) rule->add(*voter, 1);
     RoundOutcome outcome = rule->close(round, voters, true);
+    record_verdicts(voters, outcome.notes);
     last_rate = rate->rate(outcome.statistics);
     replica.apply(last_rate, outcome.majority.signs, {});
     const VoteReceipt receipt = terms().receipt;
