@@ -76,6 +76,9 @@ class Member : public Voter {
   Rival rival;
   std::optional<Instant> last_check;  ///< time of the last check whether it is still connected
 
+  /// A round has waited for it after a return, and none of its votes has counted since.
+  bool has_used_return = false;
+
   // Its admission:
   std::optional<std::uint64_t> saved_samples;  ///< number in the state file; none if not saved
   Reason last_failure;    ///< error with which it left, if it could not continue

@@ -40,7 +40,7 @@ std::uint64_t rounds_lacked(const Member& member, const RoundMachine& machine) {
   const std::uint64_t all = machine.counted_rounds(), next = machine.replica().next_round().value;
   const std::uint64_t many = std::max(kMissedMin, all / kEndOneIn);
   const std::uint64_t missed = all - std::min(all, member.statistics.voted_rounds());
-  if (member.statistics.voted_rounds() == 0 || missed >= std::max(many, all / 2)) return missed;
+  if (member.statistics.voted_rounds() == 0 || 2 * missed >= all) return missed;
   const std::uint64_t at_end = next - std::min(next, member.statistics.voted_until().value);
   return at_end >= many ? at_end : 0;
 }

@@ -36,9 +36,9 @@ struct Attendance {
 };
 
 /// A board has taken part if its log has not shrunk to a tenth, and if it has voted in more than
-/// half of the rounds and in their last tenth. It may miss nine rounds of a short run, but not all.
-/// In a run that has not begun, being ready is enough. The votes are saved with the run, but the
-/// reason of an absence comes from what this process has seen.
+/// half of the rounds and in their last tenth, which has at least ten rounds. In a run that has not
+/// begun, being ready is enough. The votes are saved with the run, but the reason of an absence
+/// comes from what this process has seen.
 Attendance attendance_of(const RoundMachine& machine, const std::string& board);
 
 /// The same for a board that has not become ready.

@@ -83,6 +83,7 @@ void RoundMachine::on(Instant /*now*/, const PeerGone& event) {
 
 void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello) {
   const bool was_ready = member.ready();
+  const bool returns = phase_ == Phase::Voting && member.known() && !(was_ready && member.awaited());
   if (admission_.defer_data(member, hello)) return;
   if (!admission_.accept_data(now, member, hello, normalisation_)) return wait_for_fewer(now);
   if (!was_ready) member.statistics.on_return(now);
@@ -91,7 +92,10 @@ void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello)
     member.marks.of_job = true;
     if (begun()) save_marks();
   }
-  if (admission_.expected().remove(member.name)) {
+  // Otherwise the rounds of the others may fill a slow link, and it never catches up. A board that
+  // keeps crashing must not set the pace, so it gets the next such wait only after a counted vote.
+  const bool gets_wait = returns && !std::exchange(member.has_used_return, true);
+  if (admission_.expected().remove(member.name) || gets_wait) {
     roster_.await(member);
     // The agent has to catch up before it votes, so the deadline starts again.
     round_.deadline = std::max(round_.deadline, now + deadline_length_);

@@ -138,6 +138,7 @@ void RoundMachine::count_voters() {
   std::size_t voters = 0;
   bool has_new_voter = false;
   for (Member* member : roster_.participants()) {
+    if (member->voted() && member->verdict == VoteVerdict::Counted) member->has_used_return = false;
     if (!member->voted() || has_shrunken_log(*member, awaited_boards())) continue;
     ++voters;
     has_new_voter = has_new_voter || member->statistics.voted_until() != round;

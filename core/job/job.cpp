@@ -243,6 +243,13 @@ void slow_heartbeats(RoundSpec& round, std::int64_t agents) {
   round.silence *= factor;
 }
 
+/// A slow board gets as much time for each local step as it would for a single gradient.
+void allow_for_local_steps(Job& job) {
+  RoundSpec& round = job.round;
+  const auto steps = static_cast<Duration::rep>(vote_plan(job).local_steps);
+  round.deadline_min = std::clamp(round.deadline_max, round.deadline_min, steps * round.deadline_min);
+}
+
 /// `agents` will replace round.agents.
 Result<Job> parse(std::string_view text, const std::string& file,
                   std::optional<std::int64_t> agents) {
@@ -260,6 +267,7 @@ Result<Job> parse(std::string_view text, const std::string& file,
   // Rotated votes are the same for all data, so the run has nothing to find out.
   if (rotates_votes(job) && job.distribution == Distribution::Auto)
     job.distribution = Distribution::Equal;
+  if (!given.has("round.deadline_min_s")) allow_for_local_steps(job);
   job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.outcome_follows = !given.has("vote.outcome");
   job.local_rate_follows = !given.has("training.local_rate");

@@ -46,8 +46,10 @@ TEST_CASE("a board takes part if it pauses briefly, but not for half of a run or
   CHECK(with_pause(20, 120) == paused);
   CHECK(with_pause(181, kRounds).took_part());
   CHECK(with_pause(180, kRounds) == paused);
-  CHECK(with_pause(1, 3, test::kTooHot, 3).took_part());
-  CHECK(with_pause(0, 3, test::kTooHot, 3) == paused);
+  CHECK(with_pause(7, 12, test::kTooHot, 12).took_part());
+  CHECK(with_pause(6, 12, test::kTooHot, 12) == paused);
+  CHECK(with_pause(2, 3, test::kTooHot, 3).took_part());
+  CHECK(with_pause(1, 3, test::kTooHot, 3) == paused);
 }
 
 std::unique_ptr<RoundFixture> reopened(std::uint64_t round, const Bytes& vote_counts) {
