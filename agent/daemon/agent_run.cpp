@@ -121,6 +121,7 @@ void AgentRun::handle(const AgentEvent& event) {
   session_.set_board(parts_.board.health());
   AgentActions actions;
   session_.step(steady_now(), event, actions);
+  wants_steps_ = session_.wants_steps();
   perform(std::move(actions));
 }
 
@@ -174,6 +175,7 @@ void AgentRun::perform_one(LoadData& action) {
     auto made = parts_.make_trainer(job, name);
     if (!made) return [this, error = made.error()] { step(DataFailed{error}); };
     std::shared_ptr<Trainer> trainer = std::move(*made);
+    trainer->interrupt_by([this] { return !wants_steps_; });
     // Before the summary: if a trainer connects in between, look_at_trainer() sends another one.
     auto problem = trainer->problem();
     auto event =
@@ -279,7 +281,9 @@ void AgentRun::train(const Train& due) {
     const Contribution& contribution = trainer->learn(due.round, session_.replica()->parameters());
     const bool brief = steady_now() - begun < kBrief;
     return [this, brief, &contribution] {
-      brief_ = brief;
+      // A part of the local steps does not show how long they all take.
+      const bool was_retry = std::exchange(retries_, contribution.retry);
+      brief_ = brief && !was_retry && !contribution.retry;
       // Before the session tries again: it is to know whether that has a point.
       if (contribution.retry) look_at_trainer();
       step(Trained{&contribution});

@@ -64,6 +64,10 @@ class AgentSession {
   /// See Joining::is_idle().
   bool is_idle() const { return joining_.is_idle(); }
   bool is_in_run() const { return joining_.joined(); }
+  /// False while local steps are to stop, because the board pauses or the run is over.
+  bool wants_steps() const {
+    return allowance_.pace != Pace::Paused && !end_.run_is_over() && !ended();
+  }
   /// Sets the number of bytes so far, which the coordinator gets at the end of the run.
   void set_traffic(std::uint64_t sent, std::uint64_t received) { end_.set_traffic(sent, received); }
   /// Sets the values for heartbeats; the caller updates them.

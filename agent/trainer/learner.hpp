@@ -148,6 +148,7 @@ class Learner final : public Trainer {
   std::unique_ptr<Privacy> privacy_;     // null unless the job is private
   SideBySide parts_;
   Contribution contribution_;
+  StepSums step_sums_;
   std::string problem_;  // why data could not be read for the vote under way; "": they could
 };
 

@@ -1,7 +1,6 @@
 // Votes on the change by local steps.
 #include <algorithm>
 #include <cmath>
-#include <limits>
 
 #include "agent/trainer/batch_gradient.hpp"
 #include "agent/trainer/learner.hpp"
@@ -45,27 +44,29 @@ std::span<float> Learner::change_of(RoundId round, std::span<const float> parame
   return fits_float(c.loss) ? std::span<float>(space.change) : std::span<float>();
 }
 
-// The loss is that of the first finite batch, which is computed at the shared parameters.
 std::span<float> Learner::steps_of_rule(RoundId round, std::span<const float> parameters,
                                         Workspace& space) {
   Contribution& c = contribution_;
   c.samples = plan_.local_steps * job_.training.batch;
-  c.loss = std::numeric_limits<double>::quiet_NaN();
   BatchGradient batch(*data_, normalisation_, prepare_parts(space), space, parts_);
   if (sizes_count_) batch.measure_by(spread_);
-  double spreads = 0, taken = 0;
+  StepSums& sums = step_sums_;
   const auto gradient_of = [&](std::size_t step, std::span<float> at) -> LocalGradient {
+    c.retry = is_interrupted();
+    if (c.retry) return {.interrupts = true};
+    if (step == 0) sums = {};
     const RoundId draw{round.value * plan_.local_steps + step};
     StepGradient gradient = batch.compute(sampler_.draw(draw), at, dropout_seed(round, step));
     if (problem_.empty()) problem_ = gradient.problem;
     if (!fits_float(gradient.loss) || !std::isfinite(gradient.squares)) return {};
-    if (++taken == 1) c.loss = gradient.loss;
-    spreads += gradient.spread;
+    if (++sums.taken == 1) sums.first_loss = gradient.loss;
+    sums.spreads += gradient.spread;
     if (own_layers_) take_own_part(*own_layers_, gradient, at);
     return {gradient.values, gradient.scale, gradient.squares};
   };
   const std::span<float> vector = encoder_->take_steps(parameters, gradient_of, space.change, c);
-  c.far_off = spreads > kSpreadMax * taken;
+  c.loss = sums.first_loss;
+  c.far_off = sums.spreads > kSpreadMax * static_cast<double>(sums.taken);
   return vector;
 }
 

@@ -12,6 +12,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "agent/trainer/adaptation.hpp"
@@ -34,7 +35,8 @@ struct Contribution : EncodedVote {
   bool finite = true;  ///< false if the loss or gradient is not finite; there are no signs then
   std::string reason;  ///< of an abstention or skipped step, for the board's log; it may quote data
   Cause cause{};       ///< of an abstention
-  bool retry = false;  ///< whether another attempt in the same round may succeed
+  /// Another attempt in the same round may succeed, because the trainer was lost or interrupted.
+  bool retry = false;
   std::optional<double> epsilon = {};  ///< in a private job: spent in this run, with this vote
   std::optional<double> trainer_curvature = {};  ///< see Vote::trainer_curvature
 };
@@ -113,6 +115,22 @@ class Trainer {
   virtual void use_tensors(const SharedTensors& /*tensors*/) {}
   /// This board's names and buffers for `parameters`; empty if it has none.
   virtual ExternalTensors collect_tensors(std::span<const float> /*parameters*/) { return {}; }
+
+  /// learn() asks `cancelled` before each local step. If it is true, the contribution has `retry`,
+  /// and a later call for the same round goes on with that step.
+  void interrupt_by(Cancelled cancelled) { cancelled_ = std::move(cancelled); }
+
+ protected:
+  /// What the local steps of a round have added up, also across an interruption.
+  struct StepSums {
+    double first_loss = std::numeric_limits<double>::quiet_NaN();  ///< at the shared parameters
+    double spreads = 0;                                            ///< see BatchSpread
+    std::size_t taken = 0, samples = 0;
+  };
+  bool is_interrupted() const { return cancelled_ && cancelled_(); }
+
+ private:
+  Cancelled cancelled_;
 };
 
 /// Creates the trainer for a job and this agent's name. Runs in the background, because reading the

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/digest.hpp"
+#include "core/base/random.hpp"
 #include "core/model/network.hpp"
 #include "core/rules/sample_shares.hpp"
 #include "core/rules/tensor_shapes.hpp"
@@ -87,35 +89,58 @@ void RotatedEncoder::keep_change(std::span<float> y, std::span<const float> x, d
   });
 }
 
+std::uint64_t RotatedEncoder::digest_of(std::span<const float> x) const {
+  std::uint64_t all = 0;
+  frozen_.for_each_trained(x.size(), [&](std::size_t offset, std::size_t, std::size_t size) {
+    all = mix(all, digest(x.subspan(offset, size)));
+  });
+  return all;
+}
+
+/// Puts y at the front of `memory`.
+RotatedEncoder::Walk RotatedEncoder::begin_walk(RoundId round, std::span<const float> x,
+                                                std::vector<float>& memory) {
+  if (auto last = std::exchange(interrupted_, std::nullopt)) {
+    memory = std::move(last->memory);
+    const bool has_same_carry = terms_.reset == history_.reset;
+    if (last->round == round && has_same_carry && last->digest == digest_of(x)) return last->walk;
+  }
+  const std::size_t rotated = rotated_count(carry_.size());
+  memory.resize(std::max(x.size(), rotated));
+  update_carry(std::span(memory).first(rotated));
+  std::ranges::copy(x, memory.begin());
+  return {};
+}
+
 std::span<float> RotatedEncoder::take_steps(std::span<const float> parameters,
                                             const GradientOfStep& gradient_of,
                                             std::vector<float>& memory, EncodedVote& into) {
   constexpr double kRmsMin = 1e-20;  // of gradients that are all zero
-  const std::size_t dimension = carry_.size(), rotated = rotated_count(dimension);
-  memory.resize(std::max(parameters.size(), rotated));
-  const auto vector = std::span(memory).first(rotated),
+  Walk walk = begin_walk(into.round, parameters, memory);
+  const std::size_t dimension = carry_.size();
+  const auto vector = std::span(memory).first(rotated_count(dimension)),
              y = std::span(memory).first(parameters.size());
-  update_carry(vector);
-  std::ranges::copy(parameters, y.begin());
-
   const float share = share_of_samples(into.data_samples, terms_.samples_full);
   const double fixed = fixed_mean_square(parameters);
-  double squares = 0, rates = 0;
-  std::size_t taken = 0;
-  for (std::size_t step = 0; step < steps_; ++step) {
-    const LocalGradient gradient = gradient_of(step, y);
+  for (; walk.step < steps_; ++walk.step) {
+    const LocalGradient gradient = gradient_of(walk.step, y);
+    if (gradient.interrupts) {
+      interrupted_ = {into.round, digest_of(parameters), walk, std::exchange(memory, {})};
+      return {};
+    }
     if (gradient.values.empty()) continue;
-    squares += gradient.scale * gradient.scale * gradient.squares / static_cast<double>(dimension);
-    const double rms = std::sqrt(squares / static_cast<double>(++taken) + fixed);
+    walk.squares +=
+        gradient.scale * gradient.scale * gradient.squares / static_cast<double>(dimension);
+    const double rms = std::sqrt(walk.squares / static_cast<double>(++walk.taken) + fixed);
     const double rate =
         double{terms_.step} / (3 * std::sqrt(static_cast<double>(steps_)) * rms + kRmsMin);
     take_step(y, parameters, gradient, rate, share);
-    rates += rate;
+    walk.rates += rate;
   }
-  into.skipped_steps = steps_ - taken;
-  keep_change(y, parameters, rates);
+  into.skipped_steps = steps_ - walk.taken;
+  keep_change(y, parameters, walk.rates);
   // Finite squares also leave room for the sums of the rotation.
-  const bool is_usable = taken > 0 && std::isfinite(sum_of_squares(vector.first(dimension)));
+  const bool is_usable = walk.taken > 0 && std::isfinite(sum_of_squares(vector.first(dimension)));
   return is_usable ? vector : std::span<float>();
 }
 

@@ -44,6 +44,21 @@ class RotatedEncoder final : public VoteEncoder {
   std::span<const float> carry() const { return carry_; }
 
  private:
+  /// The local steps of a round, as far as they were taken.
+  struct Walk {
+    std::size_t step = 0, taken = 0;  // the next one; those that were finite
+    double squares = 0, rates = 0;    // sums of ms(g), and of the rates
+  };
+  /// A board that always gets hot before its last step would never vote if it had to begin anew.
+  struct InterruptedWalk {
+    RoundId round;
+    std::uint64_t digest = 0;  // of the trained part of x
+    Walk walk;
+    std::vector<float> memory;  // with y
+  };
+
+  std::uint64_t digest_of(std::span<const float> x) const;
+  Walk begin_walk(RoundId round, std::span<const float> x, std::vector<float>& memory);
   Rotation rotation() const;
   double decay() const;
   double fixed_mean_square(std::span<const float> x) const;
@@ -61,6 +76,7 @@ class RotatedEncoder final : public VoteEncoder {
 
   std::vector<float> carry_;
   CarryHistory history_;
+  std::optional<InterruptedWalk> interrupted_;
   struct SentVote {
     RoundId round;
     SignVector signs;

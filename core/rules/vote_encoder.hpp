@@ -46,6 +46,7 @@ struct LocalGradient {
   std::span<const float> values = {};  ///< [dimension]; empty if there is no finite gradient
   double scale = 1;
   double squares = 0;  ///< the sum_of_squares() of the values
+  bool interrupts = false;  ///< there is no gradient, because the board has to stop for now
 };
 /// Computes the gradient of the batch of a step at these parameters, which include the frozen ones.
 /// It may change those that the fleet does not vote on. The result is used before the next call.
@@ -67,7 +68,8 @@ class VoteEncoder {
   /// True if the rule takes the local steps itself, with the weight decay.
   virtual bool takes_steps() const { return false; }
   /// Takes the steps of into.round from `parameters`, and returns the vector for encode(), which
-  /// lies in `memory`. It is empty if no step was finite. Needs takes_steps().
+  /// lies in `memory`. It is empty if no step was finite, or if one interrupts. The next call
+  /// then goes on with that step, if it has the same round and parameters. Needs takes_steps().
   virtual std::span<float> take_steps(std::span<const float> /*parameters*/,
                                       const GradientOfStep& /*gradient_of*/,
                                       std::vector<float>& /*memory*/, EncodedVote& /*into*/) {

@@ -155,4 +155,25 @@ TEST_CASE("the beginning and the end of a pause are logged once each", "[agent][
                                          "training at full speed again"});
 }
 
+TEST_CASE("a pause and the end of the run interrupt the local steps", "[agent][session]") {
+  SessionFixture fixture;
+  fixture.join();
+  allow(fixture, Pace::Slow, "warm");
+  CHECK(fixture.session().wants_steps());
+  allow(fixture, Pace::Paused, kHot);
+  CHECK_FALSE(fixture.session().wants_steps());
+  Contribution interrupted;
+  interrupted.retry = true;
+  fixture.training.reset();
+  fixture.step(Trained{&interrupted});
+  REQUIRE(fixture.votes.size() == 1);
+  CHECK(fixture.votes.back().abstention == Abstention::Paused);
+
+  allow(fixture, Pace::Full);
+  CHECK(fixture.training == RoundId{0});
+  CHECK(fixture.session().wants_steps());
+  fixture.goodbye(GoodbyeReason::Finished, 3);
+  CHECK_FALSE(fixture.session().wants_steps());
+}
+
 }  // namespace signet

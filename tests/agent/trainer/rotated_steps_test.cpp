@@ -1,5 +1,6 @@
 #include <cmath>
 #include <limits>
+#include <tuple>
 
 #include "agent/trainer/learner.hpp"
 #include "core/base/cause.hpp"
@@ -70,6 +71,35 @@ TEST_CASE("a board whose normalised inputs are far off says so in its rotated vo
   Learner normalised = learner_of(stuck), raw = learner_of(stuck, Normalise::None);
   CHECK(first_vote(normalised).pattern == 0);
   CHECK(first_vote(raw).pattern != 0);
+}
+
+TEST_CASE("interrupted local steps go on where they were, and give the same vote", "[trainer]") {
+  Learner steady = learner_of([](std::size_t, float&) {});
+  const Contribution& wanted = first_vote(steady);
+  Learner hot = learner_of([](std::size_t, float&) {});
+  int asked = 0;
+  hot.interrupt_by([&] { return ++asked % 4 == 0; });
+  for (int pause = 0; pause < 3; ++pause) REQUIRE(first_vote(hot).retry);
+  const Contribution& vote = first_vote(hot);
+  CHECK(asked == 13);
+  REQUIRE((vote.finite && !vote.retry));
+  CHECK(vote.signs.signs == wanted.signs.signs);
+  CHECK(std::tie(vote.local, vote.loss) == std::tie(wanted.local, wanted.loss));
+}
+
+TEST_CASE("interrupted local steps begin anew in another round or at other parameters",
+          "[trainer]") {
+  const bool is_same_round = GENERATE(true, false);
+  Learner steady = learner_of([](std::size_t, float&) {});
+  std::vector<float> parameters = steady.initial_parameters();
+  if (is_same_round) parameters[3] += 1;
+  const RoundId round{is_same_round ? 0U : 1U};
+  Learner hot = learner_of([](std::size_t, float&) {});
+  int asked = 0;
+  hot.interrupt_by([&] { return ++asked == 4; });
+  REQUIRE(first_vote(hot).retry);
+  CHECK(hot.learn(round, parameters).local == steady.learn(round, parameters).local);
+  CHECK(asked == 14);
 }
 
 }  // namespace signet::rotated_steps_test
