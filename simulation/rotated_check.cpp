@@ -160,7 +160,8 @@ class RotatedCheck final : public RuleCheck {
 
 std::unique_ptr<RuleCheck> make_rotated_check(const Job& job, std::size_t dimension,
                                               const Matrices& matrices) {
-  return std::make_unique<RotatedCheck>(job, RotatedState(or_one_tensor(matrices, dimension), job.seed));
+  return std::make_unique<RotatedCheck>(job,
+                                        RotatedState(or_one_tensor(matrices, dimension), job.seed));
 }
 
 }  // namespace signet

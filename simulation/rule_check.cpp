@@ -163,7 +163,9 @@ class CarryCheck final : public RuleCheck {
     return std::make_unique<CarryCheck>(state_, majority_->clone());
   }
 
-  int weight(const Voter& voter) const override { return state_.verdict_on(voter) == VoteVerdict::Counted ? 1 : 0; }
+  int weight(const Voter& voter) const override {
+    return state_.verdict_on(voter) == VoteVerdict::Counted ? 1 : 0;
+  }
   bool carries() const override { return state_.carries(); }
   bool switches() const override { return state_.means && !state_.carries(); }
   ByteView check(const CheckedRound& closed, ByteView state) override {

@@ -50,6 +50,8 @@ struct FleetOptions {
   std::size_t threads = 1;
   /// Samples per vote of each agent, [agents]; empty: as in the job.
   std::vector<std::size_t> batches;
+  /// Further time that the first agent needs for each batch of a vote.
+  Duration slowness = {};
   std::vector<float> start = {};     ///< x_0 of the model; empty: from the job's seed
   SharedTensors start_tensors = {};  ///< of an external model
   StartTerms start_terms = {};

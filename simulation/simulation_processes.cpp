@@ -137,8 +137,10 @@ void Simulation::check_presence(const RoundReport& report) {
 // If an agent returns, the others take longer for this round, so that its vote counts, too.
 Duration Simulation::training_time(std::size_t index) {
   const bool waits = returns_ && nodes_[index]->returned != kept_;
+  const auto slow_batches =
+      static_cast<Duration::rep>(index == 0 ? vote_plan(job_).local_steps : 0);
   return between(static_cast<std::uint32_t>(index), faults_.train_min, faults_.train_max) +
-         (waits ? kReturnTime : Duration{});
+         slow_batches * options_.slowness + (waits ? kReturnTime : Duration{});
 }
 
 }  // namespace signet

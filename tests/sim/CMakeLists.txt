@@ -2,7 +2,7 @@
 add_library(signet_faulty_fleet OBJECT faulty_fleet.cpp minimise.cpp)
 target_link_libraries(signet_faulty_fleet PUBLIC signet::simulation PRIVATE signet::warnings)
 
-signet_add_tests(sim SOURCES fleet_faults_test.cpp fleet_run_test.cpp rotated_fleet_test.cpp simulation_test.cpp
+signet_add_tests(sim SOURCES fleet_faults_test.cpp fleet_run_test.cpp learning_test.cpp rotated_fleet_test.cpp simulation_test.cpp
   slow_link_test.cpp
   LINK signet_faulty_fleet signet_crash_disk signet::simulation)
 

@@ -293,6 +293,9 @@ signet_mutant(done-without-model "a run is done although its model was not writt
 signet_mutant(rotated-no-reset "a lost carry causes no reset"
   core/rules/rotated.cpp
 [[if (is_reset_due(round.next())) reset(round.next());]] [[if (is_reset_due(round.next())) state_.figures.wants_reset = 0;]] rules)
+signet_mutant(rotated-absence-unseen "a board that stays away remains in the remainder"
+  core/rules/rotated.cpp
+[[kMissedUntilReset = 5;]] [[kMissedUntilReset = 5000;]] rules)
 signet_mutant(rotated-carry-outlives-reset "a board keeps its carry through a reset"
   core/rules/rotated_encoder.cpp
 [[std::ranges::fill(carry_, 0.0F);]] [[;]] rules)
