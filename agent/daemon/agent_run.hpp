@@ -97,15 +97,15 @@ class AgentRun {
   Traffic earlier_traffic_;  // of the connection, before this run
   std::shared_ptr<Trainer> trainer_;
   bool brief_ = false;                  // the last gradient took less than kBrief
-  bool retries_ = false;  // the last attempt did not finish its round's work
+  bool retries_ = false;                // the last attempt did not finish its round's work
   std::optional<Train> due_;            // round to train for after all other actions
   std::optional<Measure> portion_due_;  // next part of the evaluation, after the gradient
   AgentSession session_;
   std::optional<Exit> ended_;
   Instant ended_at_ = kNever;
-  std::atomic<bool> measures_ = true;  // false tells the worker that the session has ended
+  std::atomic<bool> measures_ = true;     // false tells the worker that the session has ended
   std::atomic<bool> wants_steps_ = true;  // AgentSession::wants_steps(), for the worker
-  Allowance allowance_;                // of the board, without the trainer
+  Allowance allowance_;                   // of the board, without the trainer
   std::optional<TrainerProblem> trainer_problem_;
   DataWatch data_;
   std::vector<Worker::Task> loads_;  // of data, which the worker has not got yet

@@ -51,7 +51,7 @@ class BatchGradient {
   Workspace& space_;
   const SideBySide& side_;
   const BatchSpread* spread_ = nullptr;  // null: not measured
-  std::vector<float> sum_;  // of the parts; empty if there is only one
+  std::vector<float> sum_;               // of the parts; empty if there is only one
 };
 
 }  // namespace signet

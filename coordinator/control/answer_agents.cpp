@@ -57,7 +57,6 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   if (m.statistics.votes() + m.statistics.abstentions() > 0)
     conduct.answered_s = seconds(now - m.statistics.last_answer());
   conduct.deadline_s = seconds(status.deadline_length);
-  conduct.votes = m.statistics.votes();
   conduct.lateness = m.statistics.lateness();
   conduct.opinion = machine.first_votes().of(m.name);
   if (conduct.opinion.standing <= kAgainstStanding)

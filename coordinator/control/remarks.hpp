@@ -28,8 +28,6 @@ inline constexpr double kOppositeStanding = -0.5;
 /// Successive equal votes early in a run. With at least 100 parameters, no honest agent cast 32.
 inline constexpr std::uint64_t kSameVotes = 48;
 inline constexpr std::size_t kSameDimension = 100;
-/// Minimum number of votes for smoothed figures; equal to VoterTrust::kProbation.
-inline constexpr std::uint64_t kVotesToJudge = 5;
 
 /// Smoothed with 0.2 per vote: 0.49 after three late votes in a row, 0.36 after two.
 inline constexpr double kOftenLate = 0.4;
@@ -55,8 +53,7 @@ struct Conduct {
   double heartbeat_s = 1;            ///< of the job
   std::optional<double> answered_s;  ///< seconds since its last vote or abstention
   double deadline_s = 2;             ///< duration of a round's deadline
-  std::uint64_t votes = 0;
-  double lateness = 0;  ///< smoothed share of late votes
+  double lateness = 0;               ///< smoothed share of late votes
   FirstVotes::Opinion opinion;
   bool has_own_class = false;  ///< most other boards lack one of its classes
   std::uint64_t repeats = 0;   ///< successive votes with the same signs

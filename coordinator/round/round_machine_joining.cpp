@@ -83,7 +83,8 @@ void RoundMachine::on(Instant /*now*/, const PeerGone& event) {
 
 void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello) {
   const bool was_ready = member.ready();
-  const bool returns = phase_ == Phase::Voting && member.known() && !(was_ready && member.awaited());
+  const bool returns =
+      phase_ == Phase::Voting && member.known() && !(was_ready && member.awaited());
   if (admission_.defer_data(member, hello)) return;
   if (!admission_.accept_data(now, member, hello, normalisation_)) return wait_for_fewer(now);
   if (!was_ready) member.statistics.on_return(now);

@@ -247,7 +247,8 @@ void slow_heartbeats(RoundSpec& round, std::int64_t agents) {
 void allow_for_local_steps(Job& job) {
   RoundSpec& round = job.round;
   const auto steps = static_cast<Duration::rep>(vote_plan(job).local_steps);
-  round.deadline_min = std::clamp(round.deadline_max, round.deadline_min, steps * round.deadline_min);
+  round.deadline_min =
+      std::clamp(round.deadline_max, round.deadline_min, steps * round.deadline_min);
 }
 
 /// `agents` will replace round.agents.

@@ -377,7 +377,8 @@ void add_round(Keys& keys) {
   };
   wait(
       {.path = "round.deadline_min_s",
-       .description = "Lower limit of the adaptive deadline of a round. With local steps, the default is multiplied by their number, up to round.deadline_max_s.",
+       .description = "Lower limit of the adaptive deadline of a round. With local steps, the "
+                      "default is multiplied by their number, up to round.deadline_max_s.",
        .example = "2",
        .unset_in_sample = true},
       {0.01, 86400, "s"}, [](auto& job) -> auto& { return job.round.deadline_min; });

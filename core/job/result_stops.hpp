@@ -15,7 +15,8 @@ inline bool has_swinging_loss(const Job& job) {
 
 /// True if the job has one of the two keys, and does not ignore it.
 inline bool stops_by_result(const Job& job) {
-  return (job.stop.target_accuracy || job.stop.patience) && !takes_labels_from_periods(job.data) && !has_swinging_loss(job);
+  return (job.stop.target_accuracy || job.stop.patience) && !takes_labels_from_periods(job.data) &&
+         !has_swinging_loss(job);
 }
 
 /// Sentences that name the keys that the job has but ignores; "" if there are none.
@@ -24,7 +25,9 @@ inline std::string ignored_stops_warning(const Job& job) {
   const bool has_patience = job.stop.patience.has_value();
   if (stops_by_result(job) || !(has_target || has_patience)) return "";
   if (has_swinging_loss(job))
-    return "The run ignores stop.patience, because the loss of rotated votes swings until the rate falls, so an early stop would leave a poor model. Remove this key from the job, or use stop.early.";
+    return "The run ignores stop.patience, because the loss of rotated votes swings until the rate "
+           "falls, so an early stop would leave a poor model. Remove this key from the job, or use "
+           "stop.early.";
   const bool has_both = has_target && has_patience;
   return std::string("The run ignores ") + (has_target ? "stop.target_accuracy" : "") +
          (has_both ? " and " : "") + (has_patience ? "stop.patience" : "") +

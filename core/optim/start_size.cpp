@@ -12,7 +12,8 @@ namespace {
 double ninetieth_percentile(std::span<const float> x) {
   constexpr std::size_t kSampleMax = std::size_t{1} << 16U;
   const auto is_nonzero = [](float value) { return std::abs(value) > 0; };
-  const auto stride = static_cast<std::size_t>(std::ranges::count_if(x, is_nonzero)) / kSampleMax + 1;
+  const auto stride =
+      static_cast<std::size_t>(std::ranges::count_if(x, is_nonzero)) / kSampleMax + 1;
   std::vector<float> sizes;
   std::size_t seen = 0;
   for (const float value : x)

@@ -21,7 +21,8 @@ namespace signet {
 ///     z = R (x - y) / sum of the rates;  send s = sign(z) and size = mean |z|
 ///     c += u R^-1 s - w outcome                         only if the vote was counted
 /// ms is the mean square; that of g is over this round's batches so far. The rate thus bounds all
-/// that moves y. The terms have the step, and the update has u, w and the outcome; see RotatedTally.
+/// that moves y. The terms have the step, and the update has u, w and the outcome; see
+/// RotatedTally.
 ///
 /// The carry feeds back the error of the signs. It also takes up what this board asks for in every
 /// round and the others do not, so that the local steps do not drift towards its own data.

@@ -38,7 +38,8 @@ std::vector<VoteVerdict> verdicts_on(Voters voters, const RotatedState& state, c
     verdicts.push_back(own_verdict(*voter, state.pulls));
     shares.push_back(double{share_of_samples(voter->data.samples, state.figures.samples_full)});
   }
-  if (!limits_sizes(job) || std::ranges::count(verdicts, VoteVerdict::Counted) == 0) return verdicts;
+  if (!limits_sizes(job) || std::ranges::count(verdicts, VoteVerdict::Counted) == 0)
+    return verdicts;
   const double usual_share = median_of(shares);
   const auto size_of = [&](std::size_t j) {
     return double{voters[j]->vote.local} / std::max(shares[j], usual_share);
@@ -47,7 +48,8 @@ std::vector<VoteVerdict> verdicts_on(Voters voters, const RotatedState& state, c
     if (verdicts[j] == VoteVerdict::Counted) sizes.push_back(size_of(j));
   const double limit = kRotatedSizeMost * median_of(std::move(sizes));
   for (std::size_t j = 0; j < voters.size(); ++j)
-    if (verdicts[j] == VoteVerdict::Counted && size_of(j) > limit) verdicts[j] = VoteVerdict::Oversized;
+    if (verdicts[j] == VoteVerdict::Counted && size_of(j) > limit)
+      verdicts[j] = VoteVerdict::Oversized;
   return verdicts;
 }
 

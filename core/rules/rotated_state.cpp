@@ -75,7 +75,8 @@ Result<ByteView> RotatedState::restore(ByteView state) {
   if (auto restored = tally.restore(state); !restored) return restored.error();
   if (auto restored = pulls.restore(of_pulls); !restored) return restored.error();
   figures = saved;
-  std::ranges::copy(of_figures.subspan(sizeof saved), std::as_writable_bytes(std::span(missed)).begin());
+  std::ranges::copy(of_figures.subspan(sizeof saved),
+                    std::as_writable_bytes(std::span(missed)).begin());
   boards.clear();
   for (std::size_t at = 0; at < of_boards.size(); at += sizeof(SavedBoard)) {
     SavedBoard board{};

@@ -31,7 +31,7 @@ struct RotatedState {
   /// A board that has voted in this run.
   struct Board {
     std::uint64_t samples = 0;
-    std::uint32_t votes = 0;  ///< counted since the reset, and thus part of the remainder
+    std::uint32_t votes = 0;   ///< counted since the reset, and thus part of the remainder
     std::uint32_t missed = 0;  ///< rounds since the last of these votes
   };
 

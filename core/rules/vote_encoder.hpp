@@ -45,7 +45,7 @@ struct CountedVote {
 struct LocalGradient {
   std::span<const float> values = {};  ///< [dimension]; empty if there is no finite gradient
   double scale = 1;
-  double squares = 0;  ///< the sum_of_squares() of the values
+  double squares = 0;       ///< the sum_of_squares() of the values
   bool interrupts = false;  ///< there is no gradient, because the board has to stop for now
 };
 /// Computes the gradient of the batch of a step at these parameters, which include the frozen ones.

@@ -68,6 +68,17 @@ class Rotated(unittest.TestCase):
             self.assertNotIn("abstained", fleet.coordinator.text())
             self.assertRegex(fleet.agents["a"].text(), r"skipped \d local steps? of round \d+ \(1 such round so far\)")
 
+    def test_a_board_with_a_wrong_unit_is_left_out_of_a_regression(self) -> None:
+        with OwnFleet(PROGRAMS) as fleet:
+            prepare(fleet, "0 whole", rows=0)
+            fleet.write("train.py", TRAINER.replace('(2 if board == "b" else 0)', '{"a": 0, "b": 2, "c": 1000}[board]'))
+            fleet.add_board("c", "--trainer", f"{sys.executable} train.py 0 whole")
+            fleet.write_job(SIZE, ROUNDS, 'vote.feedback = "rotated"', "round.quorum = 3", rows=0)
+            fleet.train(1)
+            self.assertAlmostEqual(sum(model_of(fleet)) / SIZE, 1, delta=0.03)
+            self.assertRegex(fleet.signet("agents", "--full"),
+                             r"\nc .*20 of its votes were left out, because its gradients are over a hundred times")
+
     def test_a_killed_coordinator_continues_bit_for_bit_with_other_kernels(self) -> None:
         models = []
         for kills in False, True:

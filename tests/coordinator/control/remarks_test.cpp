@@ -10,7 +10,6 @@ Conduct good() {
   Conduct conduct;
   conduct.heard_s = 0.5;
   conduct.answered_s = 0.5;
-  conduct.votes = 100;
   conduct.dimension = 1000;
   conduct.opinion = {true, 0.4, 1, 0.9};
   return conduct;

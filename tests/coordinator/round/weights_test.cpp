@@ -1,3 +1,4 @@
+#include <bit>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -207,10 +208,12 @@ TEST_CASE("an agent whose weight changes often is logged rarely", "[coordinator]
     fixture.vote(kLiar, k / 20 % 2 == 0 ? signs : opposite_of(signs));
     for (const auto& action : fixture.actions)
       if (const auto* note = std::get_if<Note>(&action))
-        told += note->text.find("its votes") != std::string::npos ? 1U : 0U;
+        told += note->text.starts_with("votes of agent mal ") ? 1U : 0U;
   }
   CHECK(told >= 2);
-  CHECK(told <= 8);
+  const VerdictCounts& verdicts = fixture.member(kLiar).verdicts;
+  CHECK(told == std::bit_width(verdicts.of(VoteVerdict::Random)) +
+                    std::bit_width(verdicts.of(VoteVerdict::Reversed)));
 }
 
 TEST_CASE("RoundMachine refuses a saved memory of rates and weights that is cut off",

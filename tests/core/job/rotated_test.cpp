@@ -1,4 +1,5 @@
 #include "core/job/job.hpp"
+#include "core/job/result_stops.hpp"
 #include "core/job/short_run.hpp"
 #include "tests/support/catch.hpp"
 
@@ -64,6 +65,30 @@ TEST_CASE("rotated votes refuse the settings that they cannot serve, with the re
               ": cannot be combined with vote.feedback = \"rotated\", because " + reason +
               ": remove one of the two keys");
   }
+}
+
+TEST_CASE("the shortest deadline grows with the local steps, up to the longest one", "[job]") {
+  const auto deadline_s = [](const std::string& lines) {
+    const auto job = parse_job(kBuiltIn + lines, "job");
+    REQUIRE(job);
+    CHECK(*parse_job(canonical_text(*job), "saved") == *job);
+    return seconds(job->round.deadline_min);
+  };
+  CHECK(deadline_s("") == 20);
+  CHECK(deadline_s("training.local_steps = 3") == 6);
+  CHECK(deadline_s("training.local_steps = 166") == 120);
+  CHECK(deadline_s("round.deadline_max_s = 5") == 5);
+  CHECK(deadline_s("round.deadline_min_s = 2") == 2);
+}
+
+TEST_CASE("rotated votes without classes ignore the patience, and say so", "[job]") {
+  const Job classifier = *parse_job(kBuiltIn + "stop.patience = 3", "job");
+  CHECK(stops_by_result(classifier));
+  CHECK(ignored_stops_warning(classifier).empty());
+  const Job regression = *parse_job(kExternal + "stop.patience = 3", "job");
+  CHECK_FALSE(stops_by_result(regression));
+  CHECK(ignored_stops_warning(regression)
+            .starts_with("The run ignores stop.patience, because the loss of rotated votes"));
 }
 
 }  // namespace signet::rotated_job_test

@@ -18,7 +18,8 @@ std::vector<float> rotated_change(const RotatedFleet& fleet, std::size_t j, doub
   std::vector<double> y(x.begin(), x.end()), g(y.size());
   double squares = 0, rates = 0, fixed = 0;
   for (std::size_t i = 0; i < y.size(); ++i)
-    fixed += (std::pow(double{carry[i]}, 2) + std::pow(decay * y[i], 2)) / static_cast<double>(y.size());
+    fixed +=
+        (std::pow(double{carry[i]}, 2) + std::pow(decay * y[i], 2)) / static_cast<double>(y.size());
   for (int step = 1; step <= 10; ++step) {
     for (std::size_t i = 0; i < y.size(); ++i) {
       g[i] = y[i] - double{fleet.boards[j].optimum[i]};
@@ -147,7 +148,7 @@ TEST_CASE("the same rotated votes give the same bits on all processors", "[rules
     fleet.replica.apply(fleet.rate->rate(outcome.statistics), outcome.majority.signs, {});
   }
   CHECK(to_hex(fleet.replica.digest()) == "dac8f4ad228c4666");
-  CHECK(to_hex(digest(fleet.rule->state(fleet.rate->state()).joined())) == "b5fb5dd471335fad");
+  CHECK(to_hex(digest(fleet.rule->state(fleet.rate->state()).joined())) == "a1fde4b32c2b03c0");
 }
 
 }  // namespace signet::rotated_formulas_test

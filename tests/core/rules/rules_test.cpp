@@ -72,7 +72,9 @@ struct Election {
     for (std::size_t j = 0; j < agents.size(); ++j)
       rule->add(agents[(first + j) % agents.size()], 1);
     REQUIRE(rule->can_decide());
-    return rule->close(RoundId{round}, voters, step);
+    RoundOutcome outcome = rule->close(RoundId{round}, voters, step);
+    record_verdicts(voters, outcome.notes);
+    return outcome;
   }
   Bytes state() const { return rule->state(kRateState).joined(); }
 
@@ -197,8 +199,10 @@ TEST_CASE("learned weights reverse a liar, and count unknown voters equally", "[
   for (std::uint64_t round = 0; round < 20; ++round)
     std::ranges::copy(election.play(round).notes, std::back_inserter(notes));
   CHECK(election.agents[4].weight < 0);
-  REQUIRE(notes.size() == 1);
-  CHECK(notes[0].text.starts_with("agent v5 disagrees with the other agents"));
+  CHECK(election.agents[4].verdicts.of(VoteVerdict::Reversed) == 20 - VoterTrust::kProbation);
+  REQUIRE(notes.size() == 4);
+  CHECK(
+      notes[0].text.starts_with("votes of agent v5 are inverted (1 so far), because it disagrees"));
   CHECK(election.play(20).statistics.voters == 4);
 
   for (const Voter& agent : election.agents) election.rule->rename(agent.name, "old " + agent.name);
