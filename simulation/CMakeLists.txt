@@ -21,7 +21,7 @@ signet_hot(signet_rule_check)
 
 add_library(signet_simulation STATIC
   faults.cpp simulation.cpp simulation_agents.cpp simulation_coordinator.cpp simulation_network.cpp simulation_processes.cpp
-  simulation_results.cpp liars.cpp referee.cpp shared_link.cpp
+  simulation_results.cpp liars.cpp referee.cpp limited_link.cpp
   comparison.cpp simulate.cpp)
 add_library(signet::simulation ALIAS signet_simulation)
 target_link_libraries(signet_simulation

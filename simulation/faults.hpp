@@ -29,7 +29,7 @@ struct FleetFaults {
   Duration partition_max{};
   Duration delay_min = std::chrono::milliseconds(1), delay_max = std::chrono::milliseconds(1);
   /// Bandwidth of each agent's link per direction in bytes per second, shared by its connections
-  /// (SharedLink). 0: unlimited.
+  /// (LimitedLink). 0: unlimited.
   double bandwidth = 0;
 
   // Processes:

@@ -84,7 +84,7 @@ Simulation::Simulation(Job job, const SimulatedBoards& boards, FleetFaults fault
     shards_.push_back(board.data);
     if (faults_.bandwidth > 0)
       for (auto* wire : {&nodes_.back()->up, &nodes_.back()->down})
-        *wire = std::make_unique<Wire>(Wire{SharedLink(faults_.bandwidth), {}, kNever});
+        *wire = std::make_unique<Wire>(Wire{LimitedLink(faults_.bandwidth), {}, kNever});
   }
   result_.traffic.resize(nodes_.size());
   result_.local_steps = vote_plan(job_).local_steps;

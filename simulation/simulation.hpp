@@ -59,9 +59,6 @@ struct FleetOptions {
   /// An agent that is away has stopped, and starts anew when it returns. Only without faults.
   PresenceSpec presence = {};
   FleetObserver* observer = nullptr;  ///< may be null; must outlive the run
-  /// Number of agents, from the first on, that receive updates from a separate port, like those of
-  /// version 0.1.0.
-  std::size_t separate_updates = 0;
   /// Creates a replacement for an agent's learner; none: agents compute gradients of their data.
   std::function<std::unique_ptr<Trainer>(const Job& job, std::size_t agent)> make_trainer;
   /// The coordinator's disk; null: a MemoryFleetDisk.

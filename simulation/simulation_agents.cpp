@@ -21,7 +21,7 @@ void Simulation::start_agent(std::size_t index) {
   ++node.connection;
   node.trainer.reset();
   node.learner = nullptr;
-  node.subscribed = node.gone = node.paused = false;
+  node.gone = node.paused = false;
   node.tick_at = kNever;
   node.session = std::make_unique<AgentSession>(
       AgentSession::Identity{node.name, "fleet", mix(job_.seed, node.process.life)},
@@ -55,7 +55,7 @@ void Simulation::to_agent(const Delivery& d) {
   auto message = decode(views);
   if (!message) return violation("agent got a message it cannot read");
   if (options_.trace && !node.session->ended()) trace(node.name + " gets " + described(d));
-  step_agent(d.agent, Arrived{std::move(*message), d.broadcast});
+  step_agent(d.agent, Arrived{std::move(*message)});
 }
 
 // Each gradient has its own learner and replica, and no session changes meanwhile.
@@ -169,8 +169,6 @@ void Simulation::perform_one(std::size_t index, AgentAction& action) {
     transmit(std::move(d));
   } else if (std::holds_alternative<Reconnect>(action)) {
     ++node.connection;
-  } else if (const auto* subscribe = std::get_if<Subscribe>(&action)) {
-    node.subscribed = subscribe->port != 0;
   } else if (const auto* data = std::get_if<LoadData>(&action)) {
     load(index, *data);
   } else if (auto* use = std::get_if<UseNormalisation>(&action)) {

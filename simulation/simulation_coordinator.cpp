@@ -12,8 +12,6 @@ namespace signet {
 
 namespace {
 
-constexpr std::uint16_t kUpdatePort = 1;
-
 /// The reason if `actions` refuse a message of `peer`.
 std::optional<RefusalReason> refusal_in(const CoordinatorActions& actions, const PeerId& peer) {
   for (const auto& action : actions) {
@@ -64,9 +62,9 @@ bool Simulation::recover_coordinator() {
   state->boards_decide = !evaluator_ && job_.evaluate.holdout;
   if (job->distribution == Distribution::Auto)
     state->unequal_job_text = text_for_agents(decided(*job, Distribution::Unequal));
-  auto machine = RoundMachine::create(
-      with_test_names(*job, evaluator_ ? &evaluator_->data() : nullptr), text_for_agents(*job),
-      std::move(*state), kUpdatePort, local(*coordinator_));
+  auto machine =
+      RoundMachine::create(with_test_names(*job, evaluator_ ? &evaluator_->data() : nullptr),
+                           text_for_agents(*job), std::move(*state), local(*coordinator_));
   if (!machine) {
     violation("restart failed: " + machine.error().message);
     return false;
@@ -130,8 +128,6 @@ void Simulation::to_coordinator(const Delivery& d) {
   const std::vector<ByteView> views(d.frames->begin(), d.frames->end());
   auto message = decode(views);
   if (!message) return step_coordinator(PeerGarbage{peer, message.error().message});
-  if (auto* hello = std::get_if<Hello>(&*message))
-    hello->one_connection = d.agent >= options_.separate_updates;
   step_coordinator(PeerMessage{peer, std::move(*message)});
 }
 
@@ -284,12 +280,8 @@ bool Simulation::perform_one(Publish& publish) {
   } else if (const auto* update = std::get_if<Update>(&*message)) {
     referee_->told(update->round);
   }
-  Delivery d;
-  d.kind = Delivery::Kind::ToAgent;
-  d.broadcast = true;
-  d.frames = std::make_shared<const std::vector<Bytes>>(std::move(publish.frames));
-  for (d.agent = 0; d.agent < nodes_.size(); ++d.agent) transmit(d);
-  for (const PeerId& peer : publish.peers) send_to(peer, d.frames);
+  const auto frames = std::make_shared<const std::vector<Bytes>>(std::move(publish.frames));
+  for (const PeerId& peer : publish.peers) send_to(peer, frames);
   return true;
 }
 

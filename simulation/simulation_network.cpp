@@ -13,7 +13,7 @@ namespace signet {
 namespace {
 
 // Directions of a partition.
-constexpr std::uint64_t kCutVotes = 1, kCutAnswers = 2, kCutUpdates = 4;
+constexpr std::uint64_t kCutVotes = 1, kCutAnswers = 2;
 
 std::uint64_t bytes_in(const std::vector<Bytes>& frames) {
   std::uint64_t sum = 0;
@@ -59,8 +59,7 @@ void Simulation::transmit(Delivery delivery) {
   const Node& node = *nodes_[delivery.agent];
   const auto subject = static_cast<std::uint32_t>(delivery.agent);
   const bool up = delivery.kind == Delivery::Kind::ToCoordinator;
-  if (!up && !delivery.broadcast && delivery.connection != node.connection) return;
-  if (!up && delivery.broadcast && !node.subscribed) return;
+  if (!up && delivery.connection != node.connection) return;
   const auto bytes = static_cast<std::size_t>(bytes_in(*delivery.frames));
   (up ? result_.traffic[subject].up : result_.traffic[subject].down) += bytes;
   if (up && node.rogue && strikes(FaultKind::Tamper, subject)) tamper_with(delivery);
@@ -69,8 +68,7 @@ void Simulation::transmit(Delivery delivery) {
     schedule(now_ + between(subject, faults_.delay_min, faults_.delay_max), delivery);
   Wire* wire = up ? node.up.get() : node.down.get();
   if (wire == nullptr) return arrive_later(std::move(delivery));
-  const std::size_t connection = delivery.broadcast ? 1 : 0;
-  wire->link.send(now_, connection, bytes, ++sequence_);
+  wire->link.send(now_, bytes, ++sequence_);
   wire->under_way.emplace(sequence_, std::move(delivery));
   look_at(*wire, subject, up);
 }
@@ -78,7 +76,7 @@ void Simulation::transmit(Delivery delivery) {
 void Simulation::arrive_later(Delivery delivery) {
   const auto subject = static_cast<std::uint32_t>(delivery.agent);
   Instant at = now_ + between(subject, faults_.delay_min, faults_.delay_max);
-  if (delivery.kind == Delivery::Kind::ToAgent && !delivery.broadcast) {
+  if (delivery.kind == Delivery::Kind::ToAgent) {
     // Messages on one connection arrive in order.
     Instant& before = nodes_[delivery.agent]->last_arrival;
     at = before = std::max(at, before);
@@ -109,16 +107,14 @@ bool Simulation::cut_off(const Delivery& delivery) {
   Node& node = *nodes_[delivery.agent];
   const auto subject = static_cast<std::uint32_t>(delivery.agent);
   if (now_ >= node.cut_until && strikes(FaultKind::Partition, subject)) {
-    const std::uint64_t directions =
-        1 + dice_.draw(subject) % (kCutVotes + kCutAnswers + kCutUpdates);
+    const std::uint64_t directions = 1 + dice_.draw(subject) % (kCutVotes + kCutAnswers);
     const Duration length = between(subject, Duration{}, faults_.partition_max);
     for (std::size_t i = 0; i < nodes_.size(); ++i)
       if (i == delivery.agent || strikes(FaultKind::PartitionSpread, static_cast<std::uint32_t>(i)))
         cut(i, directions, length);
   }
-  const std::uint64_t direction = delivery.kind == Delivery::Kind::ToCoordinator ? kCutVotes
-                                  : delivery.broadcast                           ? kCutUpdates
-                                                                                 : kCutAnswers;
+  const std::uint64_t direction =
+      delivery.kind == Delivery::Kind::ToCoordinator ? kCutVotes : kCutAnswers;
   return now_ < node.cut_until && (node.cut & direction) != 0;
 }
 
@@ -130,8 +126,7 @@ void Simulation::cut(std::size_t agent, std::uint64_t directions, Duration lengt
   if (options_.trace)
     trace(node.name + " is cut off for " + std::to_string(seconds(length)) +
           " s:" + ((directions & kCutVotes) != 0 ? " what it sends" : "") +
-          ((directions & kCutAnswers) != 0 ? " answers" : "") +
-          ((directions & kCutUpdates) != 0 ? " updates" : ""));
+          ((directions & kCutAnswers) != 0 ? " answers" : ""));
 }
 
 // Messages on their way when their connection or receiver disappears may still be delivered from a
@@ -139,7 +134,7 @@ void Simulation::cut(std::size_t agent, std::uint64_t directions, Duration lengt
 bool Simulation::connected(const Delivery& d) {
   const Node& node = *nodes_[d.agent];
   const bool up = d.kind == Delivery::Kind::ToCoordinator;
-  const bool same = d.broadcast ? node.subscribed : d.connection == node.connection;
+  const bool same = d.connection == node.connection;
   if (same && (!up || d.life == coordinator_->life)) return true;
   return up && strikes(FaultKind::Stale, static_cast<std::uint32_t>(d.agent));
 }

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "simulation/shared_link.hpp"
+#include "simulation/limited_link.hpp"
 #include "simulation/simulation.hpp"
 
 namespace signet {
@@ -43,7 +43,6 @@ struct Simulation::Delivery {
   std::size_t agent = 0;
   std::uint64_t life = 0;  // the process that it is for; ignored after a restart
   std::uint64_t connection = 0;
-  bool broadcast = false;
   RoundId round;
   std::shared_ptr<const std::vector<Bytes>> frames;
   Measure portion = {};
@@ -52,7 +51,7 @@ struct Simulation::Delivery {
 
 /// One direction of an agent's link, with the messages on their way.
 struct Simulation::Wire {
-  SharedLink link;
+  LimitedLink link;
   std::map<std::uint64_t, Delivery> under_way;  // by ticket
   Instant look_at = kNever;                     // time at which the next transfer is complete
 };
@@ -65,7 +64,7 @@ struct Simulation::Node {
   std::unique_ptr<Trainer> trainer;
   Learner* learner = nullptr;  // the trainer, if it is a Learner, which gets a shared workspace
   std::uint64_t connection = 0;
-  bool subscribed = false, gone = false, rogue = false, paused = false;
+  bool gone = false, rogue = false, paused = false;
   bool away = false;                // see PresenceSpec
   std::optional<RoundId> returned;  // the round for which it was last started
   Instant last_arrival{};           // latest arrival of a message on its connection

@@ -139,11 +139,6 @@ void AgentRun::perform_one(Reconnect& /*action*/) {
     log_warning("reconnecting failed: {}", done.error().message);
 }
 
-void AgentRun::perform_one(Subscribe& action) {
-  if (auto done = parts_.transport.subscribe(action.port); !done)
-    log_warning("subscribing to updates failed: {}", done.error().message);
-}
-
 /// The answer to LoadData if no trainer can be made for the job yet.
 std::optional<AgentEvent> AgentRun::prepare(Job& job) const {
   if (!parts_.preparation) return std::nullopt;

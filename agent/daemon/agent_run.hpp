@@ -80,7 +80,6 @@ class AgentRun {
   void perform(AgentActions actions);
   void perform_one(Send& action);
   void perform_one(Reconnect& action);
-  void perform_one(Subscribe& action);
   void perform_one(LoadData& action);
   void perform_one(UseNormalisation& action);
   void perform_one(Train& action);

@@ -206,7 +206,7 @@ void AgentDaemon::receive() {
     if (run_->ended()) continue;
     auto message = decode(frames);
     if (message) {
-      run_->step(Arrived{std::move(*message), received.broadcast});
+      run_->step(Arrived{std::move(*message)});
     } else {
       log_warning("unreadable message from the coordinator: {}", message.error().message);
     }

@@ -11,7 +11,6 @@
 namespace signet {
 
 /// Enrols the board with `keys` in the fleet of `token`, under `name` ("": the name in the token).
-/// Uses the port of agents, or the enrolment port of coordinators with version 0.1.0.
 ///
 /// Fails with Denied (the server does not have the key in the token), Missing (unknown token),
 /// Unavailable (no answer within `timeout`) or Malformed (invalid token or answer).

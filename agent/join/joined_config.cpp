@@ -1,6 +1,5 @@
 #include "agent/join/joined_config.hpp"
 
-#include "core/base/endpoint.hpp"
 #include "core/config/rules.hpp"
 
 namespace signet {
@@ -14,14 +13,6 @@ std::string key_path_of(const std::string& config_file) {
 
 std::string wanted_name(const AgentConfig& before, const JoinOptions& options) {
   return options.name.value_or(before.name);
-}
-
-std::vector<CoordinatorHost> hosts_of(const JoinToken& token) {
-  std::vector<CoordinatorHost> hosts;
-  for (const std::string& address : token.addresses)
-    if (const auto at = parse_endpoint(address))
-      hosts.push_back({address, "tcp://" + at->host + ":" + std::to_string(token.enrolment_port)});
-  return hosts;
 }
 
 std::string path_from(const std::string& config_file, const std::string& path,

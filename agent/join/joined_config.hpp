@@ -1,7 +1,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "agent/config/config.hpp"
 #include "agent/config/options.hpp"
@@ -15,14 +14,6 @@ std::string key_path_of(const std::string& config_file);
 /// The requested name: that of the option, else of the configuration, else "" for that of the
 /// token.
 std::string wanted_name(const AgentConfig& before, const JoinOptions& options);
-
-/// A host of the coordinator: its address for agents, and that for enrolment in version 0.1.0.
-struct CoordinatorHost {
-  std::string agents, enrolment;  ///< "tcp://HOST:PORT"
-
-  bool operator==(const CoordinatorHost&) const = default;
-};
-std::vector<CoordinatorHost> hosts_of(const JoinToken& token);
 
 /// Converts `path` from the working folder to the folder of `config_file`.
 std::string path_from(const std::string& config_file, const std::string& path,

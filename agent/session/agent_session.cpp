@@ -32,23 +32,14 @@ void AgentSession::step(Instant now, const AgentEvent& event, AgentActions& acti
 Instant AgentSession::deadline() const {
   if (ended()) return kNever;
   if (!joining_.joined()) return joining_.next_hello();
-  Instant next = std::min({next_heartbeat_, silent_at(), rest_until_, sync_.repeat_due()});
-  if (begun_ && !training_) next = std::min(next, sync_.update_due());
-  return next;
+  return std::min({next_heartbeat_, silent_at(), rest_until_, sync_.repeat_due()});
 }
 
 // --- events ---------------------------------------------------------------------------------
 
 void AgentSession::on(Instant now, const Arrived& event) {
-  // Broadcasts have a separate connection, and do not show that our votes arrive.
-  if (!event.broadcast) {
-    last_heard_ = now;
-    joining_.heard();
-  }
-  if (const auto* update = std::get_if<Update>(&event.message))
-    return on_update(now, *update, event.broadcast);
-  if (const auto* goodbye = std::get_if<Goodbye>(&event.message))
-    return on_goodbye(now, *goodbye, event.broadcast);
+  last_heard_ = now;
+  joining_.heard();
   std::visit([this, now](const auto& message) { on_message(now, message); }, event.message);
 }
 
@@ -63,7 +54,7 @@ void AgentSession::on(Instant now, const Trained& event) {
   vote.run = run();
   vote.round = c.round;
   vote.digest = replica()->digest();
-  vote.remembers = vote.carries = true;
+  vote.remembers = true;
   if (job_->privacy.enabled()) {
     fill_private_vote(c, vote);
     note_private_vote(now, c, vote.abstention == Abstention::Paused);
@@ -155,11 +146,10 @@ void AgentSession::on(Instant now, const TimePassed& /*event*/) {
                                                             : Activity::Idle;
     out_.send(Heartbeat{run(), replica() ? replica()->next_round() : RoundId{}, activity, false,
                         board_.heat_c, board_.load});
-    next_heartbeat_ = now + out_.jittered(sync_.heartbeat_wait(job_->round.heartbeat));
+    next_heartbeat_ = now + out_.jittered(job_->round.heartbeat);
     download_.repeat_if_due(now);
   }
   sync_.repeat_if_due(now);
-  if (begun_ && !training_ && now >= sync_.update_due()) advance(now);
   if (now >= rest_until_) {
     rest_until_ = kNever;
     reconsider(now);
@@ -173,12 +163,12 @@ void AgentSession::on(Instant /*now*/, const StopRequested& /*event*/) {
 
 // --- rounds ---------------------------------------------------------------------------------
 
-void AgentSession::on_update(Instant now, const Update& update, bool is_broadcast) {
+void AgentSession::on_message(Instant now, const Update& update) {
   if (!begun_ || update.run != run()) return;
   round_deadline_ = std::chrono::milliseconds(update.deadline_ms);
   std::optional<Instant> vote_sent;
   if (vote_.round == update.round && vote_.sent != Instant{}) vote_sent = vote_.sent;
-  const bool is_kept = sync_.on_update(now, update, is_broadcast, vote_sent);
+  const bool is_kept = sync_.on_update(now, update, vote_sent);
   if (is_kept) advance(now);
 }
 
@@ -270,7 +260,7 @@ void AgentSession::on_message(Instant now, const Heartbeat& heartbeat) {
     return send_hello(now);
   if (heartbeat.run != run() || !begun_) return;
   const bool behind = heartbeat.round > sync_.open_round();
-  sync_.on_open_round(now, heartbeat.round);
+  sync_.on_open_round(heartbeat.round);
   if (heartbeat.vote_received || heartbeat.round > vote_.round.value_or(RoundId{0}))
     unconfirmed_ = {};
   const bool vote_lost =
@@ -283,7 +273,7 @@ void AgentSession::on_message(Instant now, const Heartbeat& heartbeat) {
 
 // --- the end --------------------------------------------------------------------------------
 
-void AgentSession::on_goodbye(Instant now, const Goodbye& goodbye, bool is_broadcast) {
+void AgentSession::on_message(Instant now, const Goodbye& goodbye) {
   if (goodbye.reason == GoodbyeReason::Finished) {
     if (goodbye.run != run() || !begun_) {
       // This agent was not part of the run, and is not needed any more.
@@ -294,7 +284,7 @@ void AgentSession::on_goodbye(Instant now, const Goodbye& goodbye, bool is_broad
     }
     end_.announce(goodbye);
     holdout_.keep_best(goodbye.best);
-    sync_.on_final_round(now, goodbye.round, is_broadcast);
+    sync_.on_final_round(goodbye.round);
     // A gradient in progress is not needed any more, and does not require waiting.
     if (training_ && sync_.is_in_step()) return end_when_final(now);
     return advance(now);

@@ -101,11 +101,10 @@ class AgentSession {
   void on_message(Instant now, const FileChunk& chunk);
   void on_message(Instant now, const Heartbeat& heartbeat);
   void on_message(Instant now, const Tensors& merged);
+  void on_message(Instant now, const Update& update);
+  void on_message(Instant now, const Goodbye& goodbye);
   template <typename T>  // messages that only an agent sends
   void on_message(Instant now, const T& message);
-  // These may also be broadcast.
-  void on_update(Instant now, const Update& update, bool is_broadcast);
-  void on_goodbye(Instant now, const Goodbye& goodbye, bool is_broadcast);
 
   Instant silent_at() const;
   void leave_phase();

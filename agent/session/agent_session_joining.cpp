@@ -53,8 +53,8 @@ void AgentSession::rejoin_after_silence(Instant now) {
   rejoin(now, "the coordinator is silent");
 }
 
-/// An answer that is on its way holds up the heartbeats, and older coordinators send whole chunks.
-/// Each silence during a download therefore doubles the limit.
+/// An answer that is on its way holds up the heartbeats. Each silence during a download therefore
+/// doubles the limit.
 Instant AgentSession::silent_at() const {
   constexpr unsigned kDoublingsMax = 4;
   const bool fetches = sync_.is_fetching() || download_.active();
@@ -268,8 +268,7 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
   }
   if (!replica()) sync_.start(std::exchange(initial_, {}), frozen_part(job_->model), welcome);
   if (joining_.take_echo()) return;
-  sync_.stop_awaiting_update();  // reports from before this welcome are obsolete
-  vote_.sent = Instant{};        // the coordinator may have lost the vote: send it again
+  vote_.sent = Instant{};  // the coordinator may have lost the vote: send it again
   advance(now);
 }
 
@@ -292,7 +291,7 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
       }
       return;
     case RefusalReason::EarlyVote: return rejoin(now, said);
-    case RefusalReason::LateVote: sync_.on_open_round(now, refuse.round); return advance(now);
+    case RefusalReason::LateVote: sync_.on_open_round(refuse.round); return advance(now);
     case RefusalReason::WrongDigest: sync_.mark_wrong(said); return advance(now);
     case RefusalReason::Malformed:
       if (!joining_.joined()) return end_.exit(Ending::Refused, said);

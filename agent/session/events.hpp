@@ -23,7 +23,6 @@ namespace signet {
 /// A message of the coordinator. Its views must be valid during step().
 struct Arrived {
   Message message;
-  bool broadcast = false;  ///< received over the connection for updates
 };
 /// Result of LoadData.
 struct DataLoaded {
@@ -85,12 +84,8 @@ using AgentEvent =
 struct Send {
   std::shared_ptr<const std::vector<Bytes>> frames;
 };
-/// Close the connections, drop queued messages, and connect again.
+/// Close the connection, drop queued messages, and connect again.
 struct Reconnect {};
-/// Receive updates from this port of the coordinator; 0: over the connection of all other messages.
-struct Subscribe {
-  std::uint16_t port = 0;
-};
 /// Load the data for this job in the background, then send the event DataLoaded, SizesMeasured,
 /// BackboneMissing or DataFailed. Store the backbone if the job has its bytes.
 struct LoadData {
@@ -150,8 +145,8 @@ struct Exit {
   Ending ending = Ending::Finished;
   std::string text;
 };
-using AgentAction = std::variant<Send, Reconnect, Subscribe, LoadData, UseNormalisation, Train,
-                                 Measure, UseTensors, CollectTensors, Note, Exit>;
+using AgentAction = std::variant<Send, Reconnect, LoadData, UseNormalisation, Train, Measure,
+                                 UseTensors, CollectTensors, Note, Exit>;
 using AgentActions = std::vector<AgentAction>;
 
 }  // namespace signet

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <bit>
 
-#include "core/data/settings/keys.hpp"
-
 namespace signet {
 
 namespace {
@@ -36,10 +34,7 @@ Status Joining::announce(const Job& job, const DataSummary& summary, Hello& hell
 void Joining::send_hello(Instant now, Hello hello) {
   hello.name = identity_.name;
   hello.software = identity_.software;
-  hello.one_connection = hello.sends_tensors = hello.carries = true;
   hello.takes_models = identity_.takes_models;
-  hello.job_version = kJobVersion;
-  for (const DataKey& key : data_keys()) hello.job_version = std::max(hello.job_version, key.since);
   // A relay may keep a connection open that no longer leads anywhere.
   if (!joined_ && now >= leaves_at_) {
     out_.add(Reconnect{});
@@ -90,7 +85,7 @@ void Joining::reconnect(const std::string& why) {
 }
 
 void Joining::wait_for_run(Instant now) {
-  // Older coordinators repeat the answer, which must not postpone the heartbeat.
+  // A repeated answer must not postpone the heartbeat.
   if (joined_ || is_idle()) return;
   // The first heartbeat follows soon: the refusal may have been the late answer to a vote.
   if (no_run_) next_hello_ = now + kIdleHeartbeat;

@@ -13,9 +13,6 @@ namespace {
 
 constexpr Duration kAskFirst = std::chrono::milliseconds(500);
 constexpr Duration kAskLongest = std::chrono::seconds(10);
-// Factor for the frequency of heartbeats if they are the only way to learn that a round is closed.
-constexpr int kBeatsWithoutBroadcast = 8;
-constexpr Duration kBeatShortest = std::chrono::milliseconds(50);
 
 }  // namespace
 
@@ -23,7 +20,7 @@ SyncState ReplicaSync::state() const {
   if (!replica_) return SyncState::NoReplica;
   if (is_wrong_) return request_ ? SyncState::FetchesSnapshot : SyncState::Wrong;
   if (replica_->next_round() == open_round_) return SyncState::InStep;
-  if (!request_) return SyncState::AwaitsUpdate;
+  if (!request_) return SyncState::Behind;
   return snapshot_ ? SyncState::FetchesSnapshot : SyncState::FetchesUpdates;
 }
 
@@ -44,8 +41,6 @@ void ReplicaSync::use_run(RunId run) {
 void ReplicaSync::on_welcome(const Welcome& welcome, bool is_repeated) {
   // A second welcome may be older than updates that have arrived since.
   open_round_ = is_repeated ? std::max(open_round_, welcome.round) : welcome.round;
-  update_port_ = welcome.update_port;
-  out_.add(Subscribe{welcome.update_port});
 }
 
 void ReplicaSync::start(std::vector<float> initial, FrozenPart frozen, const Welcome& welcome) {
@@ -61,7 +56,6 @@ void ReplicaSync::interrupt() {
   // The coordinator may have lost these rounds. It continues only a snapshot that it still has.
   if (snapshot_ && snapshot_->complete()) snapshot_.reset();
   piece_.interrupted();
-  broadcast_.restart();
 }
 
 void ReplicaSync::forget() {
@@ -72,12 +66,11 @@ void ReplicaSync::forget() {
 
 // --- messages -------------------------------------------------------------------------------
 
-bool ReplicaSync::on_update(Instant now, const Update& update, bool is_broadcast,
-                            std::optional<Instant> vote_sent) {
-  if (was_requested(update, is_broadcast)) {
+bool ReplicaSync::on_update(Instant now, const Update& update, std::optional<Instant> vote_sent) {
+  if (was_requested(update)) {
     answer_arrived(now, update.signs.size() + update.ties.size());
   } else {
-    broadcast_arrived(now, update, vote_sent);
+    published_arrived(now, update, vote_sent);
   }
   open_round_ = std::max(open_round_, update.round.next());
   const RoundId next = replica_->next_round();
@@ -87,9 +80,6 @@ bool ReplicaSync::on_update(Instant now, const Update& update, bool is_broadcast
     out_.note(NoteLevel::Warning, "unusable update: " + kept.error().message);
     return false;
   }
-  // Broadcasts arrive in order. A gap shows that an earlier one was lost.
-  if (is_broadcast && update.round > next && !pending_.leads_to(update.round, next))
-    stop_awaiting_update();
   return true;
 }
 
@@ -110,17 +100,8 @@ bool ReplicaSync::on_snapshot(Instant now, const SnapshotChunk& chunk) {
   return false;
 }
 
-void ReplicaSync::on_open_round(Instant now, RoundId open) {
-  if (open <= open_round_) return;
-  open_round_ = open;
-  await_update(now);
-}
-
-void ReplicaSync::on_final_round(Instant now, RoundId final_round, bool is_broadcast) {
-  // Broadcast updates precede a broadcast goodbye, but may still follow one from the other
-  // connection.
-  if (!is_broadcast && final_round > open_round_) await_update(now);
-  open_round_ = final_round;
+void ReplicaSync::on_open_round(RoundId open) {
+  open_round_ = std::max(open_round_, open);
 }
 
 // --- between two gradients ------------------------------------------------------------------
@@ -170,21 +151,13 @@ void ReplicaSync::catch_up(Instant now) {
     mark_wrong("");
     pending_.clear();
   }
-  if (state() == SyncState::FetchesUpdates && is_rest_on_its_way()) {
-    stop_fetching();
-    await_update(now);
-  }
+  if (state() == SyncState::FetchesUpdates && lacks_only_later_rounds()) stop_fetching();
   switch (state()) {
-    case SyncState::InStep:
-      stop_fetching();
-      stop_awaiting_update();
-      return;
-    case SyncState::AwaitsUpdate:
-      if (!broadcast_.waits(now)) request(now, kAskFirst);
-      return;
+    case SyncState::InStep: return stop_fetching();
     case SyncState::FetchesUpdates:
       if (is_answered()) request_again(now);
       return;
+    case SyncState::Behind:
     case SyncState::Wrong: return request(now, kAskFirst);
     case SyncState::FetchesSnapshot:
     case SyncState::NoReplica: return;
@@ -204,8 +177,6 @@ void ReplicaSync::request_again(Instant now) {
 }
 
 void ReplicaSync::request(Instant now, Duration repeat_wait) {
-  if (!request_ && update_due() != kNever) note_missed_broadcast();
-  stop_awaiting_update();
   CatchUpRequest message{run_, !is_wrong_, replica_->next_round(), replica_->digest(), {}, 0};
   if (snapshot_) snapshot_->continue_with(message);
   if (!message.continues_snapshot()) message.end_round = end_of_request();
@@ -220,15 +191,10 @@ void ReplicaSync::request(Instant now, Duration repeat_wait) {
   postpone_request(now);
 }
 
-// Later updates were broadcast, and are here or on their way.
+// Later updates were published, and are here or arrive after the answer.
 RoundId ReplicaSync::end_of_request() const {
-  const RoundId from = replica_->next_round();
   if (is_wrong_) return {};
-  // Later updates arrive after the answer.
-  if (!has_update_port()) return pending_.first_after(from).value_or(RoundId{});
-  if (!broadcast_.works()) return {};
-  const RoundId end = std::min(open_round_, pending_.first_after(from).value_or(open_round_));
-  return end > from ? end : RoundId{};
+  return pending_.first_after(replica_->next_round()).value_or(RoundId{});
 }
 
 RoundId ReplicaSync::Request::end_of_answer() const {
@@ -241,7 +207,7 @@ bool ReplicaSync::is_answered() const {
 }
 
 /// True if all requested updates have arrived, and only those of later rounds are missing.
-bool ReplicaSync::is_rest_on_its_way() const {
+bool ReplicaSync::lacks_only_later_rounds() const {
   const RoundId next = replica_->next_round();
   return request_->end != RoundId{} && next >= request_->end && !pending_.first_after(next);
 }
@@ -259,9 +225,8 @@ void ReplicaSync::stop_fetching() {
   snapshot_.reset();
 }
 
-/// A single connection delivers both requested and published updates.
-bool ReplicaSync::was_requested(const Update& update, bool is_broadcast) const {
-  if (has_update_port()) return !is_broadcast;
+/// Requested and published updates look alike.
+bool ReplicaSync::was_requested(const Update& update) const {
   return request_ && update.round >= request_->from && update.round < request_->end_of_answer();
 }
 
@@ -274,38 +239,12 @@ void ReplicaSync::answer_arrived(Instant now, std::size_t bytes) {
   postpone_request(now);
 }
 
-// --- broadcasts -----------------------------------------------------------------------------
-
-void ReplicaSync::broadcast_arrived(Instant now, const Update& update,
+void ReplicaSync::published_arrived(Instant now, const Update& update,
                                     std::optional<Instant> vote_sent) {
-  const std::size_t bytes = update.signs.size() + update.ties.size();
-  const bool was_requested_early = broadcast_.arrived(update.round);
-  if (was_requested_early) pace_.was_hasty();
-  if (vote_sent) pace_.bounded(bytes, now - *vote_sent);
-  if (update_due() != kNever) broadcast_.expect_more(now, pace_.patience(bytes));
-  // On a single connection, the answer arrives after all updates that were published before the
-  // request. After kAskLongest it counts as lost.
-  if (!has_update_port() && request_ && now < request_->progress_at + kAskLongest)
-    postpone_request(now);
-}
-
-void ReplicaSync::await_update(Instant now) {
-  if (!has_update_port()) return;  // updates arrive in order, so a missing one is lost
-  if (replica_ && !request_ && !is_wrong_) broadcast_.expect(now, pace_.patience(update_bytes()));
-}
-
-void ReplicaSync::note_missed_broadcast() {
-  const bool has_died = broadcast_.missed(replica_->next_round());
-  if (!has_died) return;
-  out_.note(NoteLevel::Warning,
-            "training is slower, because this board receives no model updates from the "
-            "coordinator's port " +
-                std::to_string(update_port_) + "; open that port in the firewall");
-}
-
-Duration ReplicaSync::heartbeat_wait(Duration usual) const {
-  if (!broadcast_.dead()) return usual;
-  return std::min(usual, std::max(usual / kBeatsWithoutBroadcast, kBeatShortest));
+  if (vote_sent) pace_.bounded(update.signs.size() + update.ties.size(), now - *vote_sent);
+  // The answer arrives after all updates that were published before the request. After kAskLongest
+  // it counts as lost.
+  if (request_ && now < request_->progress_at + kAskLongest) postpone_request(now);
 }
 
 }  // namespace signet

@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "agent/session/broadcast_watch.hpp"
 #include "agent/session/catch_up.hpp"
 #include "agent/session/link_pace.hpp"
 #include "agent/session/session_outbox.hpp"
@@ -19,14 +18,14 @@ namespace signet {
 enum class SyncState {
   NoReplica,
   InStep,
-  AwaitsUpdate,    ///< a round has closed, and nothing has been requested
+  Behind,          ///< a round has closed, and nothing has been requested
   FetchesUpdates,  ///< the coordinator may answer with a snapshot instead
   Wrong,           ///< only a snapshot helps, which has not been requested
   FetchesSnapshot,
 };
 
-/// Owns the agent's replica and keeps it in step with the coordinator. Updates may arrive on the
-/// connection of all other messages, or from a separate port, as those of version 0.1.0 do.
+/// Owns the agent's replica and keeps it in step with the coordinator. Updates arrive in order
+/// with all other messages, so one that is missing is lost, and is requested at once.
 ///
 /// Messages are only kept when they arrive. The replica changes in start(), forget(),
 /// use_snapshot() and apply_next_update(), which must not be called while a gradient is computed.
@@ -62,12 +61,11 @@ class ReplicaSync {
 
   // What the coordinator says. Except for on_open_round(), these need a replica of run().
   /// `vote_sent`: when the agent sent its answer to that round. Returns true if the update is kept.
-  bool on_update(Instant now, const Update& update, bool is_broadcast,
-                 std::optional<Instant> vote_sent);
+  bool on_update(Instant now, const Update& update, std::optional<Instant> vote_sent);
   /// Requests the next part if one is missing. Returns true if the snapshot is complete.
   bool on_snapshot(Instant now, const SnapshotChunk& chunk);
-  void on_open_round(Instant now, RoundId open);
-  void on_final_round(Instant now, RoundId final_round, bool is_broadcast);
+  void on_open_round(RoundId open);
+  void on_final_round(RoundId final_round) { open_round_ = final_round; }
   /// Only a snapshot makes the replica usable again. A `difference` is counted and logged; it is
   /// empty if the replica is wrong for a harmless reason.
   void mark_wrong(const std::string& difference);
@@ -83,13 +81,8 @@ class ReplicaSync {
   void catch_up(Instant now);
 
   // Waiting:
-  /// The time for catch_up() if an awaited update does not arrive; else kNever.
-  Instant update_due() const { return broadcast_.due(); }
-  void stop_awaiting_update() { broadcast_.settle(); }
   Instant repeat_due() const { return request_ ? request_->repeat_at : kNever; }
   void repeat_if_due(Instant now);
-  /// Shorter than `usual` if only heartbeats tell that a round has closed.
-  Duration heartbeat_wait(Duration usual) const;
 
  private:
   /// The last CatchUpRequest.
@@ -103,19 +96,16 @@ class ReplicaSync {
     RoundId end_of_answer() const;
   };
 
-  bool has_update_port() const { return update_port_ != 0; }
   void request(Instant now, Duration repeat_wait);
   void request_again(Instant now);
   RoundId end_of_request() const;
   bool is_answered() const;
-  bool is_rest_on_its_way() const;
+  bool lacks_only_later_rounds() const;
   void postpone_request(Instant now);
   void stop_fetching();
-  bool was_requested(const Update& update, bool is_broadcast) const;
+  bool was_requested(const Update& update) const;
   void answer_arrived(Instant now, std::size_t bytes);
-  void broadcast_arrived(Instant now, const Update& update, std::optional<Instant> vote_sent);
-  void await_update(Instant now);
-  void note_missed_broadcast();
+  void published_arrived(Instant now, const Update& update, std::optional<Instant> vote_sent);
 
   SessionOutbox& out_;
   LinkPace& pace_;
@@ -130,9 +120,6 @@ class ReplicaSync {
   std::optional<Request> request_;
   std::optional<SnapshotAssembly> snapshot_;
   PieceSize piece_;  // of a snapshot
-
-  std::uint16_t update_port_ = 0;
-  BroadcastWatch broadcast_;
 };
 
 }  // namespace signet

@@ -223,9 +223,9 @@ void EventLoop::perform(const BeginSizing& /*action*/) {
 void EventLoop::perform(const CompleteRun& action) {
   run_->job = action.job;
   run_->gathered_classes = action.classes;
-  work_off([this, port = service_.transport().update_port()]() -> Worker::Completion {
+  work_off([this]() -> Worker::Completion {
     auto failed = prepare_run(*run_);
-    if (!failed) failed = open_run(*run_, port);
+    if (!failed) failed = open_run(*run_);
     return [this, failed] {
       if (!failed) return life_.completed(*run_->machine);
       code_ = failed->code;

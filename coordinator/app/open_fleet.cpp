@@ -24,7 +24,7 @@ Result<KeyPair> own_keys(const std::string& path) {
 
 }  // namespace
 
-Result<OpenedFleet> open_fleet(const std::string& path, const std::string& listen_enrolment) {
+Result<OpenedFleet> open_fleet(const std::string& path) {
   auto store = open_fleet_file(path);
   if (!store) return store.error();
   auto keys = own_keys(fleet_key_path(path));
@@ -43,9 +43,8 @@ Result<OpenedFleet> open_fleet(const std::string& path, const std::string& liste
     if (const std::string news = noting.note_refusal(steady_now(), key, address); !news.empty())
       log_warning("{}", news);
   };
-  return OpenedFleet{std::move(*store),
-                     std::move(*registrar),
-                     {std::move(*keys), gate, listen_enrolment, may_enrol, on_refusal}};
+  return OpenedFleet{
+      std::move(*store), std::move(*registrar), {std::move(*keys), gate, may_enrol, on_refusal}};
 }
 
 }  // namespace signet

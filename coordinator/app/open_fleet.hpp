@@ -19,6 +19,6 @@ struct OpenedFleet {
 
 /// Opens or creates the fleet file at `path` and the coordinator's key pair. Fails like
 /// open_fleet_file(), read_key_file() and create_key_file().
-Result<OpenedFleet> open_fleet(const std::string& path, const std::string& listen_enrolment);
+Result<OpenedFleet> open_fleet(const std::string& path);
 
 }  // namespace signet

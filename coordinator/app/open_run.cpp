@@ -318,7 +318,9 @@ Result<CoordinatorConfig> read_config(const CoordinatorOptions& options) {
   if (options.config_file) {
     auto text = read_file(*options.config_file);
     if (!text) return text.error();
-    auto parsed = parse_coordinator_config(to_text(*text), *options.config_file);
+    std::vector<std::string> warnings;
+    auto parsed = parse_coordinator_config(to_text(*text), *options.config_file, &warnings);
+    for (const std::string& warning : warnings) log_warning("{}", warning);
     if (!parsed) return parsed.error();
     from_file = std::move(*parsed);
   }
@@ -416,7 +418,7 @@ std::optional<Failure> prepare_run(Run& run) {
   return check_places(run);
 }
 
-std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
+std::optional<Failure> open_run(Run& run) {
   auto state = open_state(run);
   if (!state)
     return Failure{code_of(run, state.error()),
@@ -438,9 +440,8 @@ std::optional<Failure> open_run(Run& run, std::uint16_t update_port) {
   state->boards_decide = !run.evaluator && run.job.evaluate.holdout;
   if (run.job.distribution == Distribution::Auto)
     state->unequal_job_text = text_for_agents(decided(run.job, Distribution::Unequal));
-  auto machine =
-      RoundMachine::create(job_of_machine(run.job, run.evaluator), text_for_agents(run.job),
-                           std::move(*state), update_port, steady_now());
+  auto machine = RoundMachine::create(job_of_machine(run.job, run.evaluator),
+                                      text_for_agents(run.job), std::move(*state), steady_now());
   if (!machine) return Failure{ExitCode::State, machine.error()};
   run.machine = std::move(*machine);
   return std::nullopt;

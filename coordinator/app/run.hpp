@@ -64,7 +64,7 @@ std::optional<Failure> prepare_run(Run& run);
 /// Fails if open_run() would refuse the job because the state file has a run of another one.
 std::optional<Failure> check_saved_run(const Run& run);
 /// Opens the state file, and creates the round machine of a new or saved run. Needs the network.
-std::optional<Failure> open_run(Run& run, std::uint16_t update_port);
+std::optional<Failure> open_run(Run& run);
 
 /// Reports the end of the run. Returns its exit code.
 ExitCode report_end(const Run& run, const Training& training, const Traffic& traffic);

@@ -99,7 +99,7 @@ ExitCode run_once(Run& run, Waker& waker, const StopSignals& signals) {
   if (const auto failed = service.open_ports(run.network ? run.network->dimension() : 0))
     return fail(*failed);
   if (run.network)
-    if (const auto failed = open_run(run, service.transport().update_port())) return fail(*failed);
+    if (const auto failed = open_run(run)) return fail(*failed);
   // The run continues without answering questions.
   if (auto opened = service.open_control(); !opened)
     log_warning("the control socket is not available: {}", opened.error().message);

@@ -46,8 +46,7 @@ class Server final : public RunSource {
   void restore_unfinished();
   void show_unreadable(const Error& error);
   void point_to(const std::string& folder);
-  std::optional<Failure> open_files(const OpenRun& action, std::uint16_t port,
-                                    std::uint64_t& number);
+  std::optional<Failure> open_files(const OpenRun& action, std::uint64_t& number);
   void opened(const OpenRun& action, std::uint64_t number);
   void not_opened(const OpenRun& action, std::uint64_t number, const Error& error);
   void save_no_faults(const SaveFailure& end);
@@ -151,9 +150,9 @@ void Server::open(const OpenRun& action) {
   run.options.overrides = request_.overrides;
   run.config = service_.config();
   run.config.changed_job = ChangedJob::Refuse;
-  loop_.work_off([this, action, port = service_.transport().update_port()]() -> Worker::Completion {
+  loop_.work_off([this, action]() -> Worker::Completion {
     std::uint64_t number = action.number;
-    const auto failed = open_files(action, port, number);
+    const auto failed = open_files(action, number);
     return [this, action, number, failed] {
       failed ? not_opened(action, number, with_original_path(failed->error, *run_, request_))
              : opened(action, number);
@@ -169,8 +168,7 @@ void Server::point_to(const std::string& folder) {
 }
 
 /// Runs on the worker's thread. Sets the `number` of a new run.
-std::optional<Failure> Server::open_files(const OpenRun& action, std::uint16_t port,
-                                          std::uint64_t& number) {
+std::optional<Failure> Server::open_files(const OpenRun& action, std::uint64_t& number) {
   const bool is_new = number == 0;
   point_to(is_new ? folders_.incoming() : folders_.folder(number));
   if (auto planned = is_new ? plan_origin(request_, earlier_, folders_) : Status(); !planned)
@@ -184,7 +182,7 @@ std::optional<Failure> Server::open_files(const OpenRun& action, std::uint16_t p
     point_to(folders_.folder(number));
   }
   run_->settings = settings_digest(folders_, number);
-  if (auto failed = run_->network ? open_run(*run_, port) : std::nullopt; failed || !action.ordered)
+  if (auto failed = run_->network ? open_run(*run_) : std::nullopt; failed || !action.ordered)
     return failed;
   std::vector<std::uint64_t> unfinished = action.others;
   unfinished.insert(unfinished.begin(), number);

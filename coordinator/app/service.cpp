@@ -66,13 +66,13 @@ std::optional<Failure> Service::open_ports(std::size_t dimension) {
   std::optional<CoordinatorTransport::Encryption> encryption;
   if (encrypts(config_)) {
     no_core_dumps_.emplace();
-    auto fleet = open_fleet(fleet_path(config_, {}), config_.listen_enrolment);
+    auto fleet = open_fleet(fleet_path(config_, {}));
     if (!fleet) return Failure{ExitCode::State, fleet.error()};
     fleet_.emplace(std::move(*fleet));
     encryption = std::move(fleet_->encryption);
   }
-  auto transport = CoordinatorTransport::open(
-      {config_.listen, config_.listen_updates, frame_max(dimension), 64, std::move(encryption)});
+  auto transport =
+      CoordinatorTransport::open({config_.listen, frame_max(dimension), 64, std::move(encryption)});
   if (!transport) return Failure{ExitCode::Network, transport.error()};
   transport_ = std::move(*transport);
   Registrar* registrar = fleet_ ? fleet_->registrar.get() : nullptr;

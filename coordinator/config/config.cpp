@@ -2,6 +2,7 @@
 
 #include "coordinator/config/config_keys.hpp"
 #include "coordinator/config/page_address.hpp"
+#include "coordinator/config/retired_keys.hpp"
 #include "core/config/daemon_keys.hpp"
 #include "core/config/rules.hpp"
 #include "core/mqtt/broker_address.hpp"
@@ -51,12 +52,6 @@ Keys make_keys() {
        "machines. Port 0 picks a free port."},
       config::listen_rule(), [](auto& c) -> auto& { return c.listen; });
   keys.text(
-      {"listen_updates",
-       "Address for sending model updates to agents that run version 0.1.0. The host must be * or "
-       "the same as in `listen`. If no address is set, the port is the `listen` port plus 1.",
-       "\"tcp://*:7301\""},
-      config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_updates; });
-  keys.text(
       {"state",
        "State file of the run. If empty, NAME.signet in the current folder is used, where NAME is "
        "the job's name.",
@@ -80,12 +75,6 @@ Keys make_keys() {
        "networks only). \"auto\": like \"on\", unless the coordinator listens only on a loopback "
        "address."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
-  keys.text(
-      {"listen_enrolment",
-       "Address for enrolling boards that run version 0.1.0. The host must be * or the same as in "
-       "`listen`. If no address is set, the port is the `listen` port plus 2.",
-       "\"tcp://*:7302\""},
-      config::optional_listen_rule(), [](auto& c) -> auto& { return c.listen_enrolment; });
   keys.text(
       {"fleet",
        "File that lists the enrolled boards, for all runs. If empty, the file is signet.fleet in "
@@ -140,8 +129,20 @@ const config::KeyTable<CoordinatorConfig>& coordinator_keys() {
   return keys;
 }
 
-Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file) {
-  return coordinator_keys().parse(text, file);
+Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file,
+                                                   std::vector<std::string>* warnings) {
+  auto document = config::parse_document(text, file);
+  if (!document) return document.error();
+  const config::Table retired = take_retired_keys(*document);
+  CoordinatorConfig config;
+  config::Problems problems(file);
+  coordinator_keys().read(*document, config, problems);
+  if (!problems.none()) return problems.to_error();
+  for (const config::Entry& entry : retired)
+    if (const std::string advice = retire(entry, config); warnings != nullptr)
+      warnings->push_back(file + ":" + std::to_string(entry.line) + ": " + entry.key + ": " +
+                          advice);
+  return config;
 }
 
 std::string state_path(const CoordinatorConfig& config, const Job& job) {
@@ -183,10 +184,7 @@ std::uint64_t write_limit(const CoordinatorConfig& config, bool on_card) {
 bool encrypts(const CoordinatorConfig& config) {
   if (config.encryption == config::EncryptionMode::Off) return false;
   if (config.encryption == config::EncryptionMode::On) return true;
-  const auto is_open = [](const std::string& address) {
-    return !address.empty() && !config::is_loopback(address);
-  };
-  return is_open(config.listen) || is_open(config.listen_updates);
+  return !config::is_loopback(config.listen);
 }
 
 std::string fleet_path(const CoordinatorConfig& config, const Job& job) {

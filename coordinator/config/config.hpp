@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/result.hpp"
 #include "core/config/rules.hpp"
@@ -19,16 +20,14 @@ enum class ChangedJob {
 
 /// Configuration of the coordinator's machine. The job defines the training.
 struct CoordinatorConfig {
-  std::string listen = "tcp://127.0.0.1:7300";  ///< control and votes; port 0: any free one
-  std::string listen_updates;                   ///< "": the same host and the next port
+  std::string listen = "tcp://127.0.0.1:7300";  ///< for all boards; port 0: any free one
   std::string state;                            ///< "": see state_path()
   std::string export_path;                      ///< "": see export_path()
   std::string control;                          ///< "": see control_path()
   std::string data_path;                        ///< test data; "": no evaluation
   std::string log_level = "info";               ///< debug, info, warning, error
   config::EncryptionMode encryption = config::EncryptionMode::Auto;
-  std::string listen_enrolment = {};  ///< "": the host of listen, and its port + 2
-  std::string fleet = {};             ///< "": see fleet_path()
+  std::string fleet = {};  ///< "": see fleet_path()
   ChangedJob changed_job = ChangedJob::Refuse;
   std::optional<double> writes_gb_per_day = {};  ///< none: see write_limit()
   std::string page = "http://127.0.0.1:7380";    ///< address for browsers; "": none
@@ -39,8 +38,10 @@ struct CoordinatorConfig {
 };
 
 /// Parses the coordinator's configuration file; `file` is only used in errors. Fails with Malformed
-/// and a line "file:line: key: error" for each error.
-Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file);
+/// and a line "file:line: key: error" for each error. Keys that were removed are ignored, and add
+/// such a line to `warnings`.
+Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file,
+                                                   std::vector<std::string>* warnings = nullptr);
 
 /// The state file: as configured, else "<name of the job>.signet" in the working folder.
 std::string state_path(const CoordinatorConfig& config, const Job& job);

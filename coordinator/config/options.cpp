@@ -109,34 +109,6 @@ CommandOptions add_announce(CommandParser& parser, CoordinatorOptions& options) 
   return announce;
 }
 
-/// Boards only get port numbers for the other sockets, and use the host of the first one.
-Status check_host(const char* key, const std::string& address, const std::string& host) {
-  const auto own = parse_endpoint(address);
-  if (address.empty() || !own || own->host == host) return {};
-  for (const std::string_view any : {"*", "0.0.0.0", "[::]"})
-    if (own->host == any) return {};
-  return Error{ErrorKind::Mismatch, std::string(key) + ": has the host " + std::string(own->host) +
-                                        ", but listen has " + host +
-                                        "; use the same host as listen, or *"};
-}
-
-/// Sockets cannot share an address, and the default port of the second one must exist.
-Status check_addresses(const CoordinatorConfig& config) {
-  const auto listen = parse_endpoint(config.listen);
-  SIGNET_CHECK(listen, "listen was checked by its key");
-  if (listen->port != 0 && config.listen == config.listen_updates)
-    return Error{ErrorKind::Mismatch, "listen_updates: is " + config.listen_updates +
-                                          ", the same as listen; choose another port"};
-  const std::string host(listen->host);
-  if (auto same = check_host("listen_updates", config.listen_updates, host); !same) return same;
-  if (auto same = check_host("listen_enrolment", config.listen_enrolment, host); !same) return same;
-  if (listen->port == 65535 && config.listen_updates.empty())
-    return Error{ErrorKind::Mismatch,
-                 "listen: port 65535 is too high, because model updates are sent on the next port; "
-                 "choose a lower port or set listen_updates"};
-  return {};
-}
-
 /// All errors, one per line; "" if there are none.
 std::string check(Raw& raw) {
   auto& options = raw.options;
@@ -201,8 +173,6 @@ Result<CoordinatorConfig> merge_coordinator_config(const CoordinatorConfig& file
                                                    const CoordinatorOptions& options) {
   CoordinatorConfig merged = file;
   if (const auto valid = coordinator_options_detail::apply(options, merged); !valid)
-    return valid.error();
-  if (const auto valid = coordinator_options_detail::check_addresses(merged); !valid)
     return valid.error();
   return merged;
 }

@@ -76,7 +76,6 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.shares_key = m.returns.is_shared(now);
   conduct.shares_name = Admission::shares_name(m, now);
   if (m.live()) conduct.fetched = m.statistics.fetched();
-  conduct.update_port = m.abilities.one_connection ? 0 : machine.update_port();
   return conduct;
 }
 

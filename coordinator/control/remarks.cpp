@@ -73,8 +73,7 @@ std::string connection(const Conduct& c) {
     return "another board uses the same key: enrol one of the two again, under another name";
   if (c.shares_name) return "another board has the same name and cannot join: rename one of them";
   if (c.fetched < kFetchedInARow) return "";
-  if (c.update_port == 0) return "its connection is too slow for the rounds: it misses updates";
-  return "does not receive published updates: open port " + std::to_string(c.update_port);
+  return "its connection is too slow for the rounds: it misses updates";
 }
 
 std::string scale(const Conduct& c) {

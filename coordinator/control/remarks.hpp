@@ -37,7 +37,7 @@ inline constexpr double kAlwaysLate = 0.8;
 /// deadlines become shorter during a run.
 inline constexpr double kSilentDeadlines = 3;
 
-/// A single broadcast may be lost, and an agent that joins again requests what it missed.
+/// A single update may be lost, and an agent that joins again requests what it missed.
 inline constexpr std::uint64_t kFetchedInARow = 5;
 
 /// The only remark on such a board, which is right to stay out of the run.
@@ -68,8 +68,7 @@ struct Conduct {
   bool is_far = false;       ///< see HoldoutResult::far_boards
   bool shares_key = false;   ///< another board uses the same key
   bool shares_name = false;  ///< another board wants to join under the same name
-  std::uint64_t fetched = 0;      ///< successive updates that it had to request
-  std::uint16_t update_port = 0;  ///< the port of its updates; 0: the same connection
+  std::uint64_t fetched = 0;  ///< successive updates that it had to request
 };
 
 /// Remarks for the operator, most important first, separated by "; "; "" if there are none.

@@ -128,8 +128,7 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
 std::string Operators::carry_out(const MakeToken& order, RunView& /*view*/) {
   auto addresses = order.addresses;
   if (addresses.empty()) addresses = addresses_for_boards();
-  const auto made =
-      registrar_->make_token(order.name, addresses, transport_.enrolment_port(), limits_of(order));
+  const auto made = registrar_->make_token(order.name, addresses, limits_of(order));
   if (!made) return order_failed(made.error());
   const std::string holder = order.uses > 1 ? std::to_string(order.uses) + " boards" : order.name;
   log_info("join token {} was made{}", made->number, holder.empty() ? "" : " for " + holder);
@@ -182,7 +181,7 @@ std::string Operators::carry_out(const RenameAgent& order, RunView& view) {
 void Operators::enrol_board() {
   Received request;
   if (registrar_ == nullptr || !transport_.receive_enrolment(request)) return;
-  const auto reply = registrar_->answer(steady_now(), request.key, request.frames.front()->bytes());
+  const auto reply = registrar_->answer(steady_now(), request.frames.front()->bytes());
   if (!reply) return;
   if (!reply->note.empty()) log_info("{}", reply->note);
   if (!transport_.answer_enrolment(request, reply->frame))

@@ -141,7 +141,7 @@ Enrolment::Decision Enrolment::decide(const std::string& key, const EnrolRequest
     return refusal(EnrolVerdict::Revoked,
                    "this board's key was revoked; delete its key file and join with a new token");
   const std::string& name = known->second.name;
-  // The board may have a copy of another one's key. Unless it is old, it asks again with a new key.
+  // The board may have a copy of another one's key. It then asks again with a new key.
   if (!token->name.empty() && token->name != name && why_closed(*token, unix_time).empty())
     return refusal(EnrolVerdict::BadName, "the token is for '" + token->name +
                                               "', but this board has the key of '" + name +

@@ -39,13 +39,8 @@ Status Registrar::change(const FleetChange& change) {
   return {};
 }
 
-EnrolAnswer Registrar::decide(Instant now, const std::string& key, const EnrolRequest& request,
-                              std::string& note) {
-  auto decision = fleet_.decide(key, request, parts_.unix_time());
-  if (request.secret.empty()) {
-    if (!fleet_.knows(key)) note = unknown_.add(now, key, "", request.name);
-    return decision.answer;
-  }
+EnrolAnswer Registrar::decide(Instant now, const EnrolRequest& request, std::string& note) {
+  auto decision = fleet_.decide(request.key, request, parts_.unix_time());
   if (decision.answer.verdict != EnrolVerdict::Enrolled) {
     if (logged_refusals_.admits(now)) note = "a board was not enrolled: " + decision.answer.text;
     return decision.answer;
@@ -56,31 +51,28 @@ EnrolAnswer Registrar::decide(Instant now, const std::string& key, const EnrolRe
     return {kEnrolmentProtocol, EnrolVerdict::TryLater, "",
             "the coordinator could not save the enrolment; its log says why"};
   }
-  unknown_.remove(key, decision.answer.name);
+  unknown_.remove(request.key);
   note = enrolled_note(decision.answer.name, *fleet_.token_of(hash_secret(request.secret)));
   return decision.answer;
 }
 
-std::optional<Registrar::Reply> Registrar::answer(Instant now, const std::string& key,
-                                                  ByteView request) {
+std::optional<Registrar::Reply> Registrar::answer(Instant now, ByteView request) {
   const auto read = decode_enrol_request(request);
   if (!read) return std::nullopt;
   const bool has_token = fleet_.token_of(hash_secret(read->secret)) != nullptr;
   if (!(has_token ? with_token_ : without_token_).admits(now)) return std::nullopt;
-  const std::string& own = fleet_.may_enrol(key) ? read->key : key;
   // The key of a token must not become the key of a board, because several people may have the
   // token.
-  if (!is_key(own) || fleet_.may_enrol(own)) return std::nullopt;
+  if (!is_key(read->key) || fleet_.may_enrol(read->key)) return std::nullopt;
   Reply reply;
-  reply.frame = encode(decide(now, own, *read, reply.note));
+  reply.frame = encode(decide(now, *read, reply.note));
   return reply;
 }
 
 Result<Registrar::Made> Registrar::make_token(const std::string& name,
                                               std::vector<std::string> addresses,
-                                              std::uint16_t enrolment_port,
                                               const std::optional<TokenLimits>& limits) {
-  JoinToken token{std::move(addresses), enrolment_port, parts_.server_key, parts_.draw_secret()};
+  JoinToken token{std::move(addresses), parts_.server_key, parts_.draw_secret()};
   const auto changes =
       fleet_.make_token(hash_secret(token.secret), name, limits, parts_.unix_time());
   if (!changes) return changes.error();

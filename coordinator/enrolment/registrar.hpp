@@ -32,16 +32,15 @@ class Registrar {
   const UnknownBoards& unknown_boards() const { return unknown_; }
   /// A connection with this key was refused. Returns a line for the log, or "".
   std::string note_refusal(Instant now, const std::string& key, const std::string& address) {
-    return fleet_.knows(key) ? "" : unknown_.add(now, key, address, "");
+    return fleet_.knows(key) ? "" : unknown_.add(now, key, address);
   }
 
-  /// The answer to any request of a board; none if requests are too frequent. `key` is that of its
-  /// connection: the board's own, or that of its token.
+  /// The answer to any request of a board; none if requests are too frequent.
   struct Reply {
     Bytes frame;
     std::string note;  ///< log line; "" if nothing has changed
   };
-  std::optional<Reply> answer(Instant now, const std::string& key, ByteView request);
+  std::optional<Reply> answer(Instant now, ByteView request);
 
   struct Made {
     std::uint64_t number = 0;
@@ -50,7 +49,6 @@ class Registrar {
   /// Creates a token for `name` ("": for any name). Fails like Enrolment::make_token() or the
   /// store.
   Result<Made> make_token(const std::string& name, std::vector<std::string> addresses,
-                          std::uint16_t enrolment_port,
                           const std::optional<TokenLimits>& limits = {});
   Status drop_token(std::uint64_t number);
   /// Returns the revoked key.
@@ -60,8 +58,7 @@ class Registrar {
  private:
   Registrar(Parts parts, FleetRecord record, Instant now);
   Status change(const FleetChange& change);
-  EnrolAnswer decide(Instant now, const std::string& key, const EnrolRequest& request,
-                     std::string& note);
+  EnrolAnswer decide(Instant now, const EnrolRequest& request, std::string& note);
 
   Parts parts_;
   Enrolment fleet_;

@@ -11,24 +11,22 @@
 namespace signet {
 
 /// Boards that know the coordinator's key, but whose own key the fleet has never had. After a
-/// restore, these are the boards that joined since the backup. Their names are not proven.
+/// restore, these are the boards that joined since the backup.
 class UnknownBoards {
  public:
   static constexpr std::size_t kListedMax = 16;
   static constexpr Duration kListedFor = std::chrono::hours(1);
 
-  /// Records a contact; `address` or `name` may be "". Returns a line for the log, or "" if there
-  /// is no news.
-  std::string add(Instant now, const std::string& key, const std::string& address,
-                  const std::string& name);
-  /// A board has joined with this key and name.
-  void remove(const std::string& key, const std::string& name);
-  /// Such as "'attic' at 192.168.1.7".
+  /// Records a contact; `address` may be "". Returns a line for the log, or "" if there is no news.
+  std::string add(Instant now, const std::string& key, const std::string& address);
+  /// A board has joined with this key.
+  void remove(const std::string& key) { boards_.erase(key); }
+  /// Such as "a board at 192.168.1.7".
   std::vector<std::string> list(Instant now) const;
 
  private:
   struct Board {
-    std::string address, name;
+    std::string address;
     Instant heard;
 
     std::string text() const;

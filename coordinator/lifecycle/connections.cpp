@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "coordinator/round/admission/release_check.hpp"
 #include "core/base/name.hpp"
 
 namespace signet {
@@ -52,7 +53,7 @@ Connections::Entry* Connections::greet(Instant now, const PeerMessage& message, 
       now - holder->heard < taken_for)
     return nullptr;
   Connection connection{message.peer, Connection::State::Open, now};
-  connection.takes_offers = hello.takes_models;
+  connection.takes_offers = hello.takes_models && !refusal_of_release(hello, name);
   connection.since = now;
   if (is_same && holder->state == Connection::State::Open) {
     connection.report_digest = holder->report_digest;

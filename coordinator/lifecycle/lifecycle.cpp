@@ -2,8 +2,10 @@
 #include "coordinator/lifecycle/lifecycle.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
+#include "coordinator/round/admission/release_check.hpp"
 #include "coordinator/round/round_machine.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/wire/codec.hpp"
@@ -67,17 +69,25 @@ bool Lifecycle::receive(Instant now, const CoordinatorEvent& event) {
   return false;
 }
 
-/// The heartbeats of idle agents get no answer. Older agents repeat their hello instead.
+/// The heartbeats of idle agents get no answer.
 void Lifecycle::answer_without_run(const PeerMessage& message, Connection* sender) {
-  if (std::holds_alternative<Hello>(message.message)) {
-    if (sender != nullptr) sender->idle = true;
-    return send(message.peer, no_run());
-  }
+  if (const auto* hello = std::get_if<Hello>(&message.message))
+    return answer_idle_hello(message, *hello, sender);
   const auto* heartbeat = std::get_if<Heartbeat>(&message.message);
   const bool is_idle = sender != nullptr && sender->idle && heartbeat != nullptr &&
                        heartbeat->activity == Activity::Waiting;
   if (!is_idle && !std::holds_alternative<Goodbye>(message.message))
     send(message.peer, hello_needed());
+}
+
+void Lifecycle::answer_idle_hello(const PeerMessage& message, const Hello& hello,
+                                  Connection* sender) {
+  if (sender != nullptr) sender->idle = true;
+  auto refusal = refusal_of_release(hello, message.name.empty() ? hello.name : message.name);
+  if (!refusal) return send(message.peer, no_run());
+  if (std::has_single_bit(++too_old_)) add(Note{NoteLevel::Warning, refusal->text});
+  refusal->serving = serving_;
+  send(message.peer, *refusal);
 }
 
 /// Tells the agents that still have the job, or have declined it, that it is gone.

@@ -108,6 +108,7 @@ class Lifecycle {
   void begin_training(bool reconnects);
   void step_sizing(const CoordinatorEvent& event, const std::string& sender);
   void answer_without_run(const PeerMessage& message, Connection* sender);
+  void answer_idle_hello(const PeerMessage& message, const Hello& hello, Connection* sender);
   void dismiss_agents();
   void interrupt(Interruption why);
   bool is_interrupted() const { return interruption_ != Interruption::None || shuts_down_; }
@@ -143,6 +144,7 @@ class Lifecycle {
   std::optional<std::uint64_t> successor_;  // the ordered run that task_ gives way to
   Instant retry_at_ = kNever;
   bool shuts_down_ = false;
+  std::uint64_t too_old_ = 0;  // refused hellos of other releases
 
   // The current run:
   std::optional<Task> task_;

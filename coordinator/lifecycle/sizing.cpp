@@ -102,7 +102,7 @@ void Sizing::ask_for_sizes(Instant now, const PeerMessage& event, const Hello& h
                            bool has_name) {
   const std::string &peer = event.peer, &key_name = event.name;
   const std::string& name = key_name.empty() ? hello.name : key_name;
-  if (const auto refusal = refusal_of_hello(hello, key_name, job_)) {
+  if (const auto refusal = refusal_of_hello(hello, key_name)) {
     if (refusal->reason == RefusalReason::Protocol && std::has_single_bit(++too_old_))
       out_.note(NoteLevel::Warning, refusal->text);
     if (is_name(name)) awaited_.fail(now, name, {Hindrance::Other, refusal->text});

@@ -13,9 +13,9 @@
 
 namespace signet {
 
-/// Makes an agent say hello at once, unless it is an older one without a run.
+/// Makes an agent say hello at once.
 Refuse hello_needed();
-/// The answer to a hello after which agents of all versions stay.
+/// The answer to a hello after which the agent stays, and waits for a run.
 Refuse no_run();
 
 /// Completes a job that leaves sizes to the data; see has_open_sizes(). It sends the job to each

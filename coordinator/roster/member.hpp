@@ -56,14 +56,6 @@ class Member : public Voter {
   /// Copies a vote or an abstention for the voting rule. A vote must have `dimension` signs.
   void keep(const Vote& arrived, std::size_t dimension);
 
-  /// What its agent has said in its hello.
-  struct Abilities {
-    bool one_connection = false;  ///< wants updates over the connection of peer()
-    bool sends_tensors = false;   ///< knows the message Tensors
-    bool carries = false;         ///< knows votes with a carry
-  };
-  Abilities abilities;
-
   // Its identity:
   bool proven = false;  ///< by its key
   KeyReturns returns = {};

@@ -92,7 +92,7 @@ class MemberStatistics {
   void on_missed_update() { has_missed_update_ = true; }
   /// It has requested a snapshot in place of a wrong replica.
   void on_resync();
-  /// Successive updates that were not broadcast to it.
+  /// Successive updates that it had to request.
   std::uint64_t fetched() const { return fetched_; }
   std::uint64_t resyncs() const { return resyncs_; }
   /// True from on_resync() until its next vote.

@@ -55,7 +55,7 @@ class CatchUpServer {
   std::weak_ptr<const SnapshotRecord> newest_;  // last result of freeze()
 };
 
-/// The message for an update, used for broadcasts and for catching up.
+/// The message for an update, both when it is published and for catching up.
 Update message_of(const UpdateRecord& update, RunId run, std::uint32_t deadline_ms);
 
 }  // namespace signet

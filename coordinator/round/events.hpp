@@ -118,7 +118,7 @@ struct SendTo {
   PeerId peer;
   std::vector<Bytes> frames;
 };
-/// Sends to all agents: to `peers` over their own connections, to others over the port of updates.
+/// Sends the same message to all `peers`.
 struct Publish {
   std::vector<Bytes> frames;
   std::vector<PeerId> peers = {};

@@ -20,12 +20,11 @@ static_assert(kAgentsMax == kMembersMax, "a run takes as many agents as a job ma
 }  // namespace
 
 Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string job_text,
-                                                           RunState state,
-                                                           std::uint16_t update_port, Instant now) {
+                                                           RunState state, Instant now) {
   const Bytes controller = state.controller, holdout = state.holdout, early_end = state.early_end;
   const Bytes vote_counts = state.vote_counts;
   std::unique_ptr<RoundMachine> machine(
-      new RoundMachine(std::move(job), std::move(job_text), std::move(state), update_port, now));
+      new RoundMachine(std::move(job), std::move(job_text), std::move(state), now));
   if (!controller.empty()) {
     const auto rate = machine->rule_->restore(controller);
     if (!rate) return rate.error();
@@ -45,8 +44,7 @@ Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string 
   return machine;
 }
 
-RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::uint16_t update_port,
-                           Instant now)
+RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, Instant now)
     : job_(std::move(job)),
       run_(state.run),
       roster_(job_.round.silence),
@@ -60,7 +58,7 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, std::u
       rule_(make_vote_rule(job_, replica_.signs_count(), state.tensors)),
       data_(job_),
       saved_marks_(std::move(state.marks)),
-      admission_(context(), std::move(job_text), std::move(state.unequal_job_text), update_port,
+      admission_(context(), std::move(job_text), std::move(state.unequal_job_text),
                  {state.expected, now + job_.round.rejoin}),
       evaluations_(context(), state.best, state.boards_decide, state.continues),
       end_(context(), state.elapsed_s),
@@ -257,8 +255,7 @@ void RoundMachine::finish() {
 void RoundMachine::publish(const Message& message) {
   std::vector<PeerId> peers;
   for (const Member* member : roster_.participants())
-    if (member->live() && member->ready() && member->abilities.one_connection &&
-        !member->disconnected())
+    if (member->live() && member->ready() && !member->disconnected())
       peers.push_back(member->peer());
   out_.add(Publish{encode(message), std::move(peers)});
 }

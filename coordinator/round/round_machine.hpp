@@ -71,10 +71,10 @@ struct RunState {
 /// bytes), and 4 d bytes for each snapshot that is being sent or evaluated.
 class RoundMachine {
  public:
-  /// `job_text` is sent to agents, and `update_port` is the port for updates. Fails with Corrupt if
+  /// `job_text` is sent to agents. Fails with Corrupt if
   /// the saved state of the rate controller is invalid.
   static Result<std::unique_ptr<RoundMachine>> create(Job job, std::string job_text, RunState state,
-                                                      std::uint16_t update_port, Instant now);
+                                                      Instant now);
 
   RoundMachine(const RoundMachine&) = delete;  // its parts refer to it
   RoundMachine& operator=(const RoundMachine&) = delete;
@@ -111,7 +111,6 @@ class RoundMachine {
   bool finished() const { return phase_ == Phase::Done; }
   /// True after the last round, also while the agents have yet to confirm the end.
   bool rounds_over() const { return phase_ == Phase::Finishing || finished(); }
-  std::uint16_t update_port() const { return admission_.update_port(); }
   /// State in one line for people: "round 412 of 705, loss 0.31, waiting for 2 of 4 agents".
   std::string status_line() const;
   const BestEvaluation& best_evaluation() const { return evaluations_.best(); }
@@ -143,8 +142,7 @@ class RoundMachine {
  private:
   using Phase = RunPhase;
 
-  RoundMachine(Job job, std::string job_text, RunState state, std::uint16_t update_port,
-               Instant now);
+  RoundMachine(Job job, std::string job_text, RunState state, Instant now);
 
   RunContext context() { return {run_, job_, replica_, phase_, roster_, out_}; }
 

@@ -60,7 +60,7 @@ void RoundMachine::join(Instant now, const PeerId& peer, const Hello& hello,
   if (too_late) out_.send(peer, end_.goodbye(evaluations_.round_to_keep()));
   // If the peer had another name before, the open round may have waited for that agent.
   if (phase_ == Phase::Voting) try_close(now);
-  Member* member = admission_.admit(now, peer, hello, claim);
+  Member* member = admission_.admit(now, peer, claim);
   if (member == nullptr) return;
   // An agent that returns after the end is asked to confirm it like all others.
   if (phase_ == Phase::Finishing && roster_.live_count() > live_before && has_replica)
@@ -115,8 +115,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
   Welcome welcome = admission_.welcome_for(member);
   if (begun()) welcome.normalisation = *normalisation_;
   welcome.terms = terms_of(replica_.next_round());
-  if (begun() && member.abilities.sends_tensors && merger_.tensors())
-    welcome.tensors = *merger_.tensors();
+  if (begun() && merger_.tensors()) welcome.tensors = *merger_.tensors();
   return welcome;
 }
 
@@ -149,7 +148,7 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUp
   if (member == nullptr || !begun())
     return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
                               replica_.next_round()});
-  // The agent requests the update for its last vote: the broadcast did not arrive.
+  // The agent requests the update for its last vote: it did not arrive.
   if (request.has_replica && member->statistics.votes() > 0 &&
       request.next_round == member->vote.round)
     member->statistics.on_missed_update();
@@ -179,8 +178,7 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbe
   const bool busy = beat.activity == Activity::Training || beat.activity == Activity::CatchingUp;
   member->board = {.busy = busy, .heat_c = beat.heat_c, .load = beat.load};
   out_.send(peer, admission_.heartbeat_for(*member));
-  // Repeats the end of the run until the agent confirms it, because the broadcast may have been
-  // lost.
+  // Repeats the end of the run until the agent confirms it, because it may have been lost.
   if (phase_ == Phase::Finishing) out_.send(peer, end_.goodbye(evaluations_.round_to_keep()));
 }
 

@@ -74,11 +74,8 @@ void RoundMachine::on_message(Instant now, const PeerId& peer, const Vote& vote)
                               replica_.next_round()});
   if (auto objection = objection_to(*member, vote)) {
     const RefusalReason reason = objection->reason;
-    // Agents of signet 0.1.0 fetch a given model after their first vote was refused.
-    if (reason != RefusalReason::WrongDigest || !fetches_start(*member)) {
-      member->statistics.on_refusal(reason);
-      ++round_.refused;
-    }
+    member->statistics.on_refusal(reason);
+    ++round_.refused;
     out_.refuse(peer, std::move(*objection));
     if (reason == RefusalReason::LateVote) note_late(now, *member, vote.round);
     if (reason == RefusalReason::Malformed) wait_no_longer(now, *member);

@@ -63,11 +63,6 @@ TextRule listen_rule() {
   return {"tcp://HOST:PORT, such as tcp://0.0.0.0:7300", rules_detail::can_listen};
 }
 
-TextRule optional_listen_rule() {
-  return {"\"\" or tcp://HOST:PORT",
-          [](std::string_view text) { return text.empty() || rules_detail::can_listen(text); }};
-}
-
 TextRule path_rule() {
   // PATH_MAX of Linux is 4096, and suffixes such as ".tmp" are added.
   return {"a path of at most 4000 bytes",

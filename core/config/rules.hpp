@@ -21,11 +21,10 @@ bool is_loopback(std::string_view address);
 enum class EncryptionMode { Auto, On, Off };
 
 // Rules for text keys, with their descriptions for errors.
-TextRule name_rule();             ///< is_name()
-TextRule optional_name_rule();    ///< "" or is_name()
-TextRule connect_rule();          ///< an address to connect to: no "*" or port 0
-TextRule listen_rule();           ///< an address to listen on; with port 0 the system selects one
-TextRule optional_listen_rule();  ///< "" or listen_rule()
+TextRule name_rule();           ///< is_name()
+TextRule optional_name_rule();  ///< "" or is_name()
+TextRule connect_rule();        ///< an address to connect to: no "*" or port 0
+TextRule listen_rule();         ///< an address to listen on; with port 0 the system selects one
 /// The words of an encryption key and their values.
 std::vector<std::pair<std::string, EncryptionMode>> encryption_words();
 TextRule path_rule();  ///< "" or a path of at most 4000 bytes

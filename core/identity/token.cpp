@@ -1,4 +1,4 @@
-// Binary format of a token: enrolment port (2 bytes), server key (40), secret (16), number of
+// Binary format of a token: two unused bytes, server key (40), secret (16), number of
 // addresses (1), each address as its length (1) and text, checksum of all preceding bytes (4). The
 // text is "signet1" (for version 1) and the bytes in base 32 (RFC 4648, section 6, lower case, no
 // padding).
@@ -105,15 +105,14 @@ bool is_address(std::string_view text) {
 Result<JoinToken> read_content(ByteView content) {
   Parts parts(content);
   JoinToken token;
-  token.enrolment_port = static_cast<std::uint16_t>(parts.number(2));
+  parts.take(2);
   token.server_key = to_text(parts.take(kKeyBytes));
   token.secret = to_bytes(parts.take(kSecretBytes));
   const std::uint32_t count = parts.number(1);
   for (std::uint32_t i = 0; i < std::min<std::uint32_t>(count, kTokenAddressesMax); ++i)
     token.addresses.push_back(to_text(parts.take(parts.number(1))));
-  const bool right = parts.whole() && token.enrolment_port != 0 && is_key(token.server_key) &&
-                     count == token.addresses.size() && count > 0 &&
-                     std::ranges::all_of(token.addresses, is_address);
+  const bool right = parts.whole() && is_key(token.server_key) && count == token.addresses.size() &&
+                     count > 0 && std::ranges::all_of(token.addresses, is_address);
   // The checksum is correct, so the token was not damaged by copying.
   if (!right) return bad_token("was not made by `signet token`");
   return token;
@@ -129,7 +128,7 @@ std::string to_text(const JoinToken& token) {
   const auto append = [&bytes](ByteView more) {
     bytes.insert(bytes.end(), more.begin(), more.end());
   };
-  append_number(bytes, token.enrolment_port, 2);
+  append_number(bytes, 1, 2);  // Release 0.11 takes them for a second port, which must not be 0.
   append(view_bytes(std::string_view(token.server_key)));
   append(token.secret);
   append_number(bytes, static_cast<std::uint32_t>(token.addresses.size()), 1);

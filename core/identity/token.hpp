@@ -1,6 +1,6 @@
 #pragma once
 
-#include <cstdint>
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,7 +14,6 @@ namespace signet {
 /// only the coordinator knows for how many boards, and how long.
 struct JoinToken {
   std::vector<std::string> addresses;  ///< of the coordinator: 1 to 8 addresses "tcp://HOST:PORT"
-  std::uint16_t enrolment_port = 0;    ///< at the hosts of these addresses
   std::string server_key;              ///< the coordinator's public key, see is_key()
   Bytes secret;                        ///< kSecretBytes bytes
 

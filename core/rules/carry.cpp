@@ -182,7 +182,6 @@ class CarryRule final : public CountingRule {
   void compare(RoundId round, Voters voters, std::vector<Note>& notes) {
     std::vector<Disagreement::Voter> compared;
     for (const Voter* voter : voters) {
-      if (!voter->vote.carries) return;
       if (voter->vote.agreement) compared.push_back({&voter->signs, *voter->vote.agreement});
     }
     Disagreement& disagreement = state_.figures.disagreement;
@@ -226,7 +225,6 @@ extern constexpr VoteRuleType kCarryRule{
         [](const Job& job, std::size_t /*dimension*/, std::unique_ptr<VoteEncoder>& encoder) {
           encoder = std::make_unique<CarryEncoder>(job, std::move(encoder));
         },
-    .hide_from_agents = [](Job& job) { job.feedback = FeedbackKind::None; },
 };
 
 }  // namespace signet

@@ -124,7 +124,6 @@ extern constexpr VoteRuleType kRemainderRule{
           if (vote_plan(job).local_steps > 1)
             encoder = std::make_unique<ChangeEncoder>(job, dimension);
         },
-    .hide_from_agents = [](Job& job) { job.feedback = FeedbackKind::None; },
     .has_feedback = true,
 };
 

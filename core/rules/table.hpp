@@ -25,8 +25,6 @@ struct VoteRuleType {
   /// Called for every job, because that of an agent need not name the rule. May be null.
   void (*encoder)(const Job& job, std::size_t dimension,
                   std::unique_ptr<VoteEncoder>& encoder) = nullptr;
-  /// Removes keys of the rule that released agents cannot read. May be null.
-  void (*hide_from_agents)(Job& job) = nullptr;
   bool has_feedback = false;  ///< see VotesOn::ChangesWithFeedback
 };
 

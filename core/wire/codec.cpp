@@ -21,6 +21,9 @@ namespace {
 
 using Builder = flatbuffers::FlatBufferBuilder;
 
+/// The value of the flags that only release 0.11 reads; schemas/README.md lists them.
+constexpr bool kForRelease011 = true;
+
 template <typename T>
 flatbuffers::Optional<T> optional_of(const std::optional<T>& value) {
   return value ? flatbuffers::Optional<T>(*value) : flatbuffers::nullopt;
@@ -81,8 +84,8 @@ Bytes header_of(const Hello& m) {
   const auto body = fb::CreateHello(
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
-      m.data.lines_left_out, optional_of(m.data.held_out), m.one_connection, class_samples,
-      m.sends_tensors, magnitude, target_magnitude, m.late, m.job_version, m.carries, sizes,
+      m.data.lines_left_out, optional_of(m.data.held_out), kForRelease011, class_samples,
+      kForRelease011, magnitude, target_magnitude, m.late, m.job_version, kForRelease011, sizes,
       m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths,
       m.data.only_recall, m.data.slow_rows, static_cast<std::uint8_t>(m.data.left_out_percent));
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
@@ -107,12 +110,12 @@ Bytes header_of(const Welcome& m) {
   const auto directions = vector_if_any(b, m.normalisation.whitening.entries);
   const auto direction_units = vector_if_any(b, m.normalisation.whitening.units);
   const auto body = fb::CreateWelcome(
-      b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, m.update_port, mean,
-      deviation, name, target_mean, target_deviation, columns, classes, m.digest, m.holdout,
-      m.terms.width, m.terms.local_rate, m.terms.remember, tensors, m.omit_moments,
-      m.omit_class_samples, m.terms.compare, m.terms.carry, m.terms.weight_decay,
-      m.terms.samples_full, units, m.adapt, m.serving, directions, direction_units,
-      m.normalisation.gain, m.terms.secant, m.terms.step, m.terms.reset.value, m.terms.by_tensor);
+      b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, mean, deviation, name,
+      target_mean, target_deviation, columns, classes, m.digest, m.holdout, m.terms.width,
+      m.terms.local_rate, m.terms.remember, tensors, m.omit_moments, m.omit_class_samples,
+      m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full, units, m.adapt,
+      m.serving, directions, direction_units, m.normalisation.gain, m.terms.secant, m.terms.step,
+      m.terms.reset.value, m.terms.by_tensor);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -131,7 +134,7 @@ Bytes header_of(const Vote& m) {
   const auto body = fb::CreateVote(
       b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
       static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature), m.remembers,
-      m.carries, optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon),
+      kForRelease011, optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon),
       optional_of(m.trainer_curvature), m.history.reset.value, m.history.votes,
       static_cast<std::uint8_t>(m.hindrance));
   return wrap<fb::Round>(b, fb::RoundBody::Vote, body.Union(), fb::RoundIdentifier());
@@ -335,8 +338,6 @@ Result<Message> read(const fb::Hello& t) {
   if (const auto held_out = t.held_out()) m.data.held_out = *held_out;
   auto columns = texts_of(t.columns()), classes = texts_of(t.classes());
   if (!columns || !classes) return (columns ? classes : columns).error();
-  m.one_connection = t.updates_here();
-  m.sends_tensors = t.sends_tensors();
   m.job_version = t.job_version();
   m.takes_models = t.takes_models();
   m.data.row_interval_ms = std::max<std::int64_t>(0, t.row_interval_ms());
@@ -352,7 +353,6 @@ Result<Message> read(const fb::Hello& t) {
   if (auto sound = read_directions(t, m.data.mean.size(), m.data.directions); !sound)
     return sound.error();
   m.late = t.late();
-  m.carries = t.carries();
   if (t.sizes() != nullptr) {
     auto sizes = sizes_of(*t.sizes());
     if (!sizes) return sizes.error();
@@ -393,7 +393,6 @@ Result<Message> read(const fb::Welcome& t) {
   m.job = text_of(t.job());
   m.begun = t.begun();
   m.round = {t.round()};
-  m.update_port = t.update_port();
   m.normalisation = {numbers_of(t.normalisation_mean()), numbers_of(t.normalisation_deviation()),
                      numbers_of(t.target_mean()), numbers_of(t.target_deviation())};
   auto columns = texts_of(t.columns()), classes = texts_of(t.classes());
@@ -457,7 +456,6 @@ Result<Message> read(const fb::Vote& t) {
   if (const auto curvature = t.curvature()) m.curvature = *curvature;
   if (const auto curvature = t.trainer_curvature()) m.trainer_curvature = *curvature;
   m.remembers = t.remembers();
-  m.carries = t.carries();
   if (const auto agreement = t.agreement()) m.agreement = *agreement;
   m.overflows = numbers_of(t.overflows());
   m.pattern = t.pattern();

@@ -14,10 +14,10 @@ inline constexpr std::uint16_t kEnrolmentProtocol = 1;
 /// A board's request to join the fleet.
 struct EnrolRequest {
   std::uint16_t version = kEnrolmentProtocol;
-  Bytes secret;      ///< of the join token; empty: a refused board only gives its name
+  Bytes secret;      ///< of the join token
   std::string name;  ///< requested; "": the one of the token, else `host`
   std::string host, software;
-  std::string key;  ///< public key of the board; "": that of the connection
+  std::string key;  ///< public key of the board
 };
 
 /// Result of a request. These numbers are part of the protocol and never change.

@@ -20,13 +20,13 @@
 
 namespace signet {
 
-/// Version of the protocol. Neighbouring versions work together; see schemas/README.md.
+/// Version of the messages; see schemas/README.md.
 inline constexpr std::uint16_t kProtocol = 1;
 inline constexpr std::uint16_t kProtocolOldest = 1;
 
 /// Reason of a refused message. These numbers are part of the protocol and never change.
 enum class RefusalReason : std::uint8_t {
-  Protocol = 1,       ///< no common protocol version
+  Protocol = 1,       ///< the agent's release is too old, or too new
   NameTaken = 2,      ///< another agent with this name is connected
   UnknownPeer = 3,    ///< the agent has not joined, or not any more: it has to send a hello
   WrongRun = 4,       ///< a message of another run
@@ -103,8 +103,11 @@ struct VoteTerms {
   bool operator==(const VoteTerms&) const = default;
 };
 
-/// Increases when jobs get a key or word that agents must know; see setting_unknown_to().
-inline constexpr std::uint16_t kJobVersion = 9;
+/// Increases with each release. A release works with the one before it, so a coordinator refuses
+/// agents below kJobVersionOldest. New keys of jobs need no version: an agent declines a job with a
+/// key that it does not know.
+inline constexpr std::uint16_t kJobVersion = 10, kJobVersionOldest = 9;
+inline constexpr const char* kReleaseOldest = "0.11";  ///< the one that sends kJobVersionOldest
 
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
@@ -114,11 +117,8 @@ struct Hello {
   std::uint64_t digest = 0;
   bool ready = false;  ///< `data` is filled
   DataSummary data;
-  bool one_connection = false;  ///< wants updates over this connection
-  bool sends_tensors = false;   ///< knows the message Tensors
   bool late = false;  ///< `data` was made for a run that has begun: without moments and classes
-  std::uint16_t job_version = 0;  ///< its kJobVersion
-  bool carries = false;           ///< knows votes with a carry
+  std::uint16_t job_version = kJobVersion;
   /// The answer to a job with open sizes; `ready` is false then.
   std::optional<DataSizes> sizes = {};
   bool takes_models = false;  ///< see model_messages.hpp
@@ -131,18 +131,17 @@ struct Welcome {
   std::string job;
   bool begun = false;  ///< the fields below are filled
   RoundId round;
-  std::uint16_t update_port = 0;  ///< 0: updates come over this connection
   Normalisation normalisation;
   std::string name;  ///< name by the agent's key; "" without keys
   /// Digest of x_round if the run began with a given model; 0 if the initial model follows from the
   /// seed.
   std::uint64_t digest = 0;
-  double holdout = 0;  ///< evaluate.holdout: older agents do not know that key of the job
-  VoteTerms terms;     ///< of the open round
+  double holdout = 0;                           ///< evaluate.holdout, which `job` lacks
+  VoteTerms terms;                              ///< of the open round
   std::optional<ExternalTensors> tensors = {};  ///< of an external model
   /// Parts of a summary that this run does not use.
   bool omit_moments = false, omit_class_samples = false;
-  bool adapt = false;    ///< training.adapt: older agents ignore it, and keep the shared model
+  bool adapt = false;    ///< training.adapt, which `job` lacks
   bool serving = false;  ///< further runs follow, so an agent that the job does not fit stays
 };
 
@@ -174,7 +173,6 @@ struct Vote {
   ByteView signs, abstained;
   std::optional<float> curvature = {};       ///< see agent/trainer/secant.hpp; none: not measured
   bool remembers = false;                    ///< the agent knows VoteTerms::remember
-  bool carries = false;                      ///< the agent knows votes with a carry
   std::optional<float> agreement = {};       ///< see OwnAgreement
   std::vector<std::uint8_t> overflows = {};  ///< see Overflows; empty if the terms had no units
   std::uint32_t pattern = 0;                 ///< see pattern.hpp; 0: the signs have none

@@ -89,8 +89,7 @@ struct AlarmReport {
   std::uint32_t left_out_percent = 0;
   std::vector<ClassAlarms> classes = {};  ///< only those with an alarm
   /// Of 1,000 rows of the log's last week, those in unanswered alarms of any length, rounded up.
-  /// None from 0.10, and if that week has fewer than kGroupMin later rows, as with a job's first
-  /// model.
+  /// None if that week has fewer than kGroupMin later rows, as with a job's first model.
   std::optional<std::uint32_t> unanswered_in_1000 = {};
 
   bool operator==(const AlarmReport&) const = default;
@@ -127,8 +126,8 @@ struct BoardModel {
   bool stays_unusual = false;
   /// The model in use, on the held-out samples of a later run; none until it is measured there.
   std::optional<bool> loses_to_trivial = {};
-  /// As of the last run or offer. None does not mean that there is no alarm: the board may be
-  /// older, have a privacy budget, or have found no way to look.
+  /// As of the last run or offer. None does not mean that there is no alarm: the board may
+  /// have a privacy budget, or have found no way to look.
   std::optional<AlarmReport> alarms = {};
   OfferCheck check = OfferCheck::Usual;  ///< of the last offer
 

@@ -34,15 +34,14 @@ class VotingMachine {
     RunState state;
     state.run = RunId{1};
     state.parameters.resize(kDimension);
-    auto machine = RoundMachine::create(job, "job", std::move(state), 7301, Instant{});
+    auto machine = RoundMachine::create(job, "job", std::move(state), Instant{});
     SIGNET_CHECK(machine, "a job without a saved controller");
     machine_ = std::move(*machine);
     for (std::size_t i = 0; i < kAgents; ++i) {
       signs_.emplace_back(kDimension);
       Hello hello;
       hello.name = "agent-" + std::to_string(i);
-      hello.ready = hello.carries = true;
-      hello.job_version = kJobVersion;
+      hello.ready = true;
       hello.data.samples = 10;
       step(hello.name, hello);
     }
@@ -59,7 +58,6 @@ class VotingMachine {
       Vote vote{RunId{1},          round, digest, 1,   1, 1, 10, Abstention::None, "",
                 signs_[i].bytes(), {},    {},     true};
       if (carries_) vote.overflows = overflows_;
-      vote.carries = true;
       vote.pattern = keys_[i];
       last = thread_seconds();
       step("agent-" + std::to_string(i), vote);

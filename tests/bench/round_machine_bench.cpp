@@ -27,7 +27,7 @@ std::unique_ptr<RoundMachine> machine_of(std::size_t agents) {
   RunState state;
   state.run = RunId{1};
   state.parameters.resize(kDimension);
-  auto machine = RoundMachine::create(job, "job", std::move(state), 7301, Instant{});
+  auto machine = RoundMachine::create(job, "job", std::move(state), Instant{});
   SIGNET_CHECK(machine, "a job without a saved controller");
   return std::move(*machine);
 }

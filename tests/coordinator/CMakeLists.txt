@@ -21,7 +21,7 @@ signet_add_tests(round
   SOURCES round/attendance_test.cpp round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
           round/ending_test.cpp round/expected_agents_test.cpp round/holdout_result_test.cpp
           round/early_end_test.cpp round/holdout_test.cpp round/identity_test.cpp
-          round/joining_test.cpp round/one_port_test.cpp round/pausing_test.cpp round/restart_test.cpp round/returning_test.cpp round/smoothness_test.cpp
+          round/joining_test.cpp round/publishing_test.cpp round/pausing_test.cpp round/restart_test.cpp round/returning_test.cpp round/smoothness_test.cpp
           round/member_marks_test.cpp round/round_closing_test.cpp round/trainer_smoothness_test.cpp
           round/feedback_test.cpp round/unequal_data_test.cpp round/votes_test.cpp
           round/tensor_merger_test.cpp round/privacy_test.cpp round/weights_test.cpp

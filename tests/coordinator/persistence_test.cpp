@@ -44,7 +44,7 @@ RunPlan plan_of(const Job& job, std::size_t dimension = kSavedDimension) {
 class SavingRun {
  public:
   SavingRun(const Job& job, RunState state, Store* store) : job_(job), store_(store) {
-    auto created = RoundMachine::create(job, canonical_text(job), std::move(state), 1, Instant{});
+    auto created = RoundMachine::create(job, canonical_text(job), std::move(state), Instant{});
     REQUIRE(created);
     machine_ = std::move(*created);
   }

@@ -40,11 +40,10 @@ std::string noise(std::size_t size, Rng& rng) {
   return bytes;
 }
 
-/// Connections to both ports in turn that say `text()` and hang up.
+/// Connections that say `text()` and hang up.
 template <typename Text>
 void say_often(Attack& attack, Text text) {
-  for (; attack.goes_on(); ++attack.count)
-    RawPeer(attack.port + static_cast<unsigned>(attack.count % 2)).say(text());
+  for (; attack.goes_on(); ++attack.count) RawPeer(attack.port).say(text());
 }
 
 void garbage(Attack& attack) {
@@ -183,7 +182,7 @@ void connections(Attack& attack) {
   constexpr std::size_t kMost = 4000;
   std::vector<RawPeer> held;
   for (; attack.goes_on() && held.size() < kMost; ++attack.count) {
-    held.emplace_back(attack.port + static_cast<unsigned>(attack.count % 2));
+    held.emplace_back(attack.port);
     if (!held.back().connected()) return;
     if (attack.count % 3 == 1) held.back().say(RawPeer::greeting());
     if (attack.count % 3 == 2) held.back().shake_hands(attack.count % 2 == 0 ? "DEALER" : "SUB");

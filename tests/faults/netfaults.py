@@ -176,15 +176,6 @@ def deaf_down(fleet, seconds):
     return row
 
 
-def one_port(fleet, seconds):
-    """Blocks the separate port for updates, which only agents with version 0.1.0 need, for agent 0."""
-    votes = fleet.agent(0)["votes"]
-    fleet.wires.set(0, port=PORT + 1, loss=1)
-    row = measure(fleet, seconds)
-    require(fleet.agent(0)["votes"] > votes + 4 * seconds, "an agent only needs one port")
-    return row
-
-
 def link_down(fleet, seconds):
     """Agent 0's link is down for 60 s; the others go on."""
     fleet.wires.set(0, loss=1)
@@ -239,7 +230,7 @@ def new_address(fleet, seconds):
 # Scenario, its name in the table, and the fewest rounds a second that "the run goes on" means.
 SCENARIOS = [(good, "good wires", 5), (loss, "10 % of packets lost", 0.2), (delay, "300 ms +- 100 each way", 0.5),
              (slow, "1 Mbit/s", 2), (disorder, "20 % twice, 20 % late", 1), (deaf_up, "one way dead: up", 1),
-             (deaf_down, "one way dead: down", 1), (one_port, "one port open", 5),
+             (deaf_down, "one way dead: down", 1),
              (link_down, "a link down for 60 s", 1), (half_open_agent, "half-open: an agent died", 1),
              (half_open_coordinator, "half-open: coordinator died", 0.2), (all_down, "all links down", 0),
              (new_address, "coordinator's address changed", 0.2)]

@@ -5,8 +5,8 @@
 // Reads commands from its standard input, one a line, and answers each with a line:
 //   set LINK up|down|both [NAME NUMBER]...
 //     From now on, in one direction (up: leaf to hub) or both. NAME is of Faults; what is not named
-//     is none. With `port`, only packets from or to this TCP port meet the faults. Jitter keeps the
-//     order, as a queue does; packets that are reordered wait 20 ms longer than others.
+//     is none. Jitter keeps the order, as a queue does; packets that are reordered wait 20 ms
+//     longer than others.
 //   stats LINK
 //     Packets and bytes that arrived since the start: up, then down.
 
@@ -26,7 +26,6 @@
 #include <utility>
 #include <vector>
 
-#include <netinet/in.h>
 #include <poll.h>
 #include <unistd.h>
 
@@ -50,13 +49,12 @@ constexpr double kReorderSeconds = 0.02;
 
 /// What happens to packets in one direction of a link.
 struct Faults {
-  double loss = 0, delay_ms = 0, jitter_ms = 0, rate_bit = 0, duplicate = 0, reorder = 0, port = 0;
+  double loss = 0, delay_ms = 0, jitter_ms = 0, rate_bit = 0, duplicate = 0, reorder = 0;
 
   double* find(const std::string& name) {
-    const std::map<std::string, double*> all = {
-        {"loss", &loss},         {"delay_ms", &delay_ms},   {"jitter_ms", &jitter_ms},
-        {"rate_bit", &rate_bit}, {"duplicate", &duplicate}, {"reorder", &reorder},
-        {"port", &port}};
+    const std::map<std::string, double*> all = {{"loss", &loss},           {"delay_ms", &delay_ms},
+                                                {"jitter_ms", &jitter_ms}, {"rate_bit", &rate_bit},
+                                                {"duplicate", &duplicate}, {"reorder", &reorder}};
     const auto found = all.find(name);
     return found == all.end() ? nullptr : found->second;
   }
@@ -79,16 +77,6 @@ struct Flying {
     return std::tie(due, number) > std::tie(other.due, other.number);
   }
 };
-
-bool meets(const Faults& faults, const Packet& packet) {
-  if (faults.port == 0) return true;
-  if (packet.size() < 20) return false;
-  const std::size_t header = std::size_t{packet[0] & 15U} * 4;
-  if (packet[9] != IPPROTO_TCP || packet.size() < header + 4) return false;
-  const auto port = [&](std::size_t at) { return packet[at] * 256U + packet[at + 1]; };
-  const auto wanted = static_cast<unsigned>(faults.port);
-  return port(header) == wanted || port(header + 2) == wanted;
-}
 
 class Wire {
  public:
@@ -150,7 +138,7 @@ class Wire {
   }
 
   void send(Way& way, Packet packet) {
-    const Faults faults = meets(way.faults, packet) ? way.faults : Faults();
+    const Faults& faults = way.faults;
     if (chance(faults.loss)) return;
     const Moment now = Clock::now();
     Moment sent = now;

@@ -17,7 +17,7 @@ const RoundMachine& asked_machine() {
   static const auto machine = [] {
     RunState state;
     state.parameters.resize(kFuzzDimension);
-    auto made = RoundMachine::create(small_job(), "job", std::move(state), 1, Instant{});
+    auto made = RoundMachine::create(small_job(), "job", std::move(state), Instant{});
     SIGNET_CHECK(made, "a new run has nothing to restore");
     return std::move(*made);
   }();

@@ -7,7 +7,7 @@
 
 namespace signet::test {
 
-// What a person pastes, and what the port for boards without a key takes from anybody.
+// What a person pastes, and what a holder of a token sends.
 void fuzz_enrolment(ByteView input) {
   static_cast<void>(parse_token(to_text(input)));
   static_cast<void>(decode_enrol_request(input));
@@ -15,8 +15,7 @@ void fuzz_enrolment(ByteView input) {
 }
 
 std::vector<Bytes> enrolment_seeds() {
-  const JoinToken token{
-      {"tcp://192.168.1.10:7300"}, 7302, std::string(40, '0'), Bytes(kSecretBytes)};
+  const JoinToken token{{"tcp://192.168.1.10:7300"}, std::string(40, '0'), Bytes(kSecretBytes)};
   EnrolRequest request;
   request.secret = token.secret;
   request.name = "ada";

@@ -40,7 +40,8 @@ inline Message fuzz_message(FuzzInput& input, const FuzzScene& scene, Bytes& mem
                    digest,
                    (odd & 64U) != 0,
                    {input.number<std::uint32_t>(), {1}, {2}, {}, {}, {}, {}, 0, 5},
-                   (odd & 128U) != 0};
+                   false,
+                   (odd & 128U) != 0 ? std::uint16_t{8} : kJobVersion};
     case 1:
       return Welcome{1,
                      {1},
@@ -48,7 +49,6 @@ inline Message fuzz_message(FuzzInput& input, const FuzzScene& scene, Bytes& mem
                      (odd & 128U) != 0 ? "name = 1" : scene.job_text,
                      (odd & 64U) != 0,
                      round,
-                     7301,
                      {{1}, {1}},
                      (odd & 32U) != 0 ? "ada" : "",
                      0,

@@ -38,7 +38,7 @@ class FuzzedRound {
     RunState state;
     state.run = kFuzzRun;
     state.parameters.resize(kFuzzDimension, 0.5F);
-    auto machine = RoundMachine::create(std::move(job), "job", std::move(state), 1, now_);
+    auto machine = RoundMachine::create(std::move(job), "job", std::move(state), now_);
     SIGNET_CHECK(machine, "a new run has nothing to restore");
     machine_ = std::move(*machine);
   }

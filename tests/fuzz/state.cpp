@@ -122,7 +122,7 @@ void fuzz_saved_memory(ByteView input) {
   state.parameters.resize(kFuzzDimension);
   state.normalisation.emplace();
   state.controller = to_bytes(memory);
-  static_cast<void>(bool{RoundMachine::create(job, "job", std::move(state), 1, Instant{})});
+  static_cast<void>(bool{RoundMachine::create(job, "job", std::move(state), Instant{})});
 }
 
 std::vector<Bytes> saved_memory_seeds() {

@@ -90,7 +90,7 @@ class Scene(BaseFleet):
             for file in filter(Path.is_file, source.iterdir()):
                 shutil.copy(file, self.folder)
         self.address = f"tcp://127.0.0.1:{free_ports()}"
-        (self.folder / "coordinator.toml").write_text('listen_updates = "tcp://127.0.0.1:0"\npage = ""\n')
+        (self.folder / "coordinator.toml").write_text('page = ""\n')
 
     def __enter__(self) -> Scene:
         return self

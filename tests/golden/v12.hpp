@@ -48,7 +48,6 @@ inline Hello first_hello() {
   made.name = "kitchen";
   made.software = "signet 0.11";
   made.job_version = 9;
-  made.one_connection = made.sends_tensors = made.carries = true;
   made.takes_models = true;
   return made;
 }
@@ -115,7 +114,6 @@ inline Welcome welcome() {
 inline Vote vote(ByteView signs, ByteView abstained) {
   Vote made{kRun, {42}, 0xfeed, 1.5F, 0.5F, 2.25F, 64, Abstention::None, "", signs, abstained};
   made.curvature = 0.75F;
-  made.carries = true;
   made.agreement = -0.25F;
   made.overflows = {2};
   made.pattern = 77;

@@ -43,6 +43,15 @@ TEST_CASE("every message of version 12 is decoded with its original content", "[
   }
 }
 
+// Release 0.11 needs flags that no struct has any more; see schemas/README.md.
+TEST_CASE("a hello, a welcome and a vote have the bytes that 0.11 sends itself", "[golden][wire]") {
+  for (const std::string name : {"hello", "hello-with-sizes", "welcome", "vote"}) {
+    INFO(name);
+    const Bytes file = frames_of(name);
+    CHECK(packed(encode(value_of(decode(unpacked(file))))) == file);
+  }
+}
+
 TEST_CASE("a golden vote that differs in one sign is another vote", "[golden][wire]") {
   const Bytes whole = frames_of("vote");
   const Message vote = value_of(decode(unpacked(whole)));

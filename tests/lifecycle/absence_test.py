@@ -150,7 +150,7 @@ class Absence(FleetCase):
                     file.write(saved)
 
         self.restart(restore, waits=False)
-        wait_for("the name", lambda: self.fleet.ask("status")["unknown_boards"] == ["'later' at 127.0.0.1"], 0.1)
+        wait_for("the board", lambda: self.fleet.ask("status")["unknown_boards"] == ["a board at 127.0.0.1"], 0.1)
         self.fleet.agents.pop("later").stop(signal.SIGKILL)
         wait_for("the report", lambda: self.fleet.models()["a"]["id"] == "2", 0.1)
         self.assertEqual((self.fleet.models()["a"]["offered"], content(self.fleet.model("a"))), ("", good))

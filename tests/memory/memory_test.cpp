@@ -166,7 +166,7 @@ void coordinate(Job job, const std::function<void()>& begin) {
   state.parameters = network->initial_parameters(1);
   const std::size_t dimension = state.parameters.size();
   const Instant now{std::chrono::seconds(1)};
-  const auto machine = RoundMachine::create(job, "", std::move(state), 1, now);
+  const auto machine = RoundMachine::create(job, "", std::move(state), now);
   SIGNET_CHECK(machine, "a new run begins");
   const auto step = [&](std::size_t from, Message message) {
     CoordinatorActions actions;

@@ -32,7 +32,7 @@ class Room {
     RunState state;
     state.run = kRun;
     state.parameters = learners_.front().initial_parameters();
-    auto machine = RoundMachine::create(boards.job, "", std::move(state), 1, kNow);
+    auto machine = RoundMachine::create(boards.job, "", std::move(state), kNow);
     SIGNET_CHECK(machine, "a new run begins");
     machine_ = std::move(*machine);
     join();

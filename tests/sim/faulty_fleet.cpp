@@ -158,14 +158,6 @@ void draw_holdout(FaultyFleet& drawn) {
   drawn.job.training.adapt = draw.one_in(2) && external_parameters(drawn.job.model) == 0;
 }
 
-/// In half of the fleets, all agents receive updates over their connection; in the others some or
-/// none do. Uses its own random stream, as above.
-void draw_connections(FaultyFleet& drawn) {
-  Draw draw(mix(drawn.seed, 0x706f7274));
-  if (draw.one_in(2))
-    drawn.separate_updates = 1 + static_cast<std::size_t>(draw.below(drawn.agents));
-}
-
 /// Some of the fleets whose other keys allow it vote with a carry, at once or when they disagree.
 void draw_carry(FaultyFleet& drawn) {
   Job& job = drawn.job;
@@ -207,7 +199,6 @@ FleetOptions options_for(const FaultyFleet& drawn, const Trace& trace) {
   options.trace = trace;
   options.only = drawn.only;
   options.events_max = kEventsMax;
-  options.separate_updates = drawn.separate_updates;
   if (drawn.real_store) options.disk = std::make_shared<RealFleetDisk>();
   if (drawn.real_gradients) return options;
   const std::size_t dimension = (drawn.job.model.input.front() + 1) * drawn.job.model.outputs;
@@ -239,7 +230,6 @@ FaultyFleet draw_faulty_fleet(std::uint64_t seed) {
   draw_faults(draw, drawn.agents, drawn.faults);
   draw_bandwidth(drawn);
   draw_holdout(drawn);
-  draw_connections(drawn);
   // Fleets whose votes are counted in planes, with heavy votes and abstentions, are few.
   if (drawn.agents > MajorityTally::kCountLate && draw.one_in(2))
     drawn.job.weights = VoteWeights::Mismatch;
@@ -331,8 +321,6 @@ std::string describe(const FaultyFleet& drawn) {
   for (std::size_t kind = 0; kind + 1 < kFaultKinds; ++kind)
     if (chance_of(faults, static_cast<FaultKind>(kind)) > 0)
       text += " " + std::string(name_of(static_cast<FaultKind>(kind)));
-  if (drawn.separate_updates > 0)
-    text += "; updates apart for " + std::to_string(drawn.separate_updates);
   if (faults.bandwidth > 0)
     text += "; links of " + std::to_string(static_cast<long>(faults.bandwidth)) + " bytes a second";
   return text;

@@ -18,7 +18,6 @@ struct FaultyFleet {
   std::size_t agents = 4;
   FleetFaults faults;
   bool real_gradients = false;          ///< else a StubTrainer's coins
-  std::size_t separate_updates = 0;     ///< see FleetOptions
   bool real_store = false;              ///< the state file on a CrashDisk; else a MemoryStore
   std::optional<std::set<Fault>> only;  ///< may strike; none: any may
   std::vector<std::string> calmed;      ///< see calm()

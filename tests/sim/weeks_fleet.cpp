@@ -236,7 +236,7 @@ void Fleet::open_machine() {
       *process_->store,
       {job, RunId{process_->number}, std::vector<float>(Network::create(job.model)->dimension())});
   if (!state) FAIL(state.error().message);
-  process_->machine = *RoundMachine::create(job, text_for_agents(job), *std::move(state), 0, now_);
+  process_->machine = *RoundMachine::create(job, text_for_agents(job), *std::move(state), now_);
 }
 
 void Fleet::step_run(const CoordinatorEvent& event) {

@@ -12,16 +12,16 @@ namespace signet::test {
 // All fields of a message. A field that is added breaks these, so that it cannot be left out of
 // what follows.
 inline auto fields_of(const Hello& m) {
-  const auto& [low, high, name, software, run, round, digest, ready, data, one_connection, tensors,
-               late, job_version, carries, sizes, takes_models] = m;
-  return std::tie(low, high, name, software, run, round, digest, ready, data, one_connection,
-                  tensors, late, job_version, carries, sizes, takes_models);
+  const auto& [low, high, name, software, run, round, digest, ready, data, late, job_version, sizes,
+               takes_models] = m;
+  return std::tie(low, high, name, software, run, round, digest, ready, data, late, job_version,
+                  sizes, takes_models);
 }
 inline auto fields_of(const Welcome& m) {
-  const auto& [protocol, agent, run, job, begun, round, port, normalisation, name, digest, holdout,
-               terms, tensors, moments, counts, adapt, serving] = m;
-  return std::tie(protocol, agent, run, job, begun, round, port, normalisation, name, digest,
-                  holdout, terms, tensors, moments, counts, adapt, serving);
+  const auto& [protocol, agent, run, job, begun, round, normalisation, name, digest, holdout, terms,
+               tensors, moments, counts, adapt, serving] = m;
+  return std::tie(protocol, agent, run, job, begun, round, normalisation, name, digest, holdout,
+                  terms, tensors, moments, counts, adapt, serving);
 }
 inline auto fields_of(const Refuse& m) {
   const auto& [reason, text, round, low, high, serving] = m;
@@ -29,11 +29,11 @@ inline auto fields_of(const Refuse& m) {
 }
 inline auto fields_of(const Vote& m) {
   const auto& [run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-               curvature, remembers, carries, agreement, overflows, pattern, epsilon, probed,
-               history, hindrance] = m;
+               curvature, remembers, agreement, overflows, pattern, epsilon, probed, history,
+               hindrance] = m;
   return std::tie(run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-                  curvature, remembers, carries, agreement, overflows, pattern, epsilon, probed,
-                  history, hindrance);
+                  curvature, remembers, agreement, overflows, pattern, epsilon, probed, history,
+                  hindrance);
 }
 inline auto fields_of(const Update& m) {
   const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge,

@@ -26,7 +26,7 @@ inline std::vector<Message> sample_messages() {
   slow.data.slow_rows = 750;
   slow.data.left_out_percent = 96;
   VoteTerms rotated{.step = 0.01F, .reset = {30}, .by_tensor = true};
-  const Welcome rotated_welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, rotated};
+  const Welcome rotated_welcome{1, {7}, run, "", true, {42}, {}, "", 43, 0, rotated};
   rotated.receipt = {AgentSet::of(std::vector<AgentId>{{1}, {2}, {7}}), 0.5F, 0.125F};
   Vote rotated_vote{run, {42}, 0xfeed, 1, 0, 1, 640, Abstention::None, "", signs.bytes(), {}};
   rotated_vote.history = {{30}, 11};
@@ -41,15 +41,13 @@ inline std::vector<Message> sample_messages() {
             {41},
             0xabcdef,
             true,
-            {123, {1.5, 2}, {0.25, 4}, {}, {}, {}, {}, 0, {}, {70, 53}, {}, {}, 60'000},
-            true},
+            {123, {1.5, 2}, {0.25, 4}, {}, {}, {}, {}, 0, {}, {70, 53}, {}, {}, 60'000}},
       Welcome{1,
               {7},
               run,
               "name = \"job\"\n",
               true,
               {42},
-              7301,
               {{0.5F}, {2.0F}},
               "kitchen",
               43,
@@ -81,15 +79,14 @@ inline std::vector<Message> sample_messages() {
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}}},
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, true, {0.25F, 0.5F, true}},
       Tensors{run, {42}, 0xfeed, tensors},
-      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true},
-      Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, {}, tensors},
+      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true},
+      Welcome{1, {7}, run, "", true, {42}, {}, "", 43, 0, {}, tensors},
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, {}, true},
       Holdout{
           run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, {.loss = 1.25, .mean_error = 0.75}, {}, 1.5}},
-      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, kJobVersion},
-      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, 0, true},
-      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, true, true, false, 0, true, {}, true},
-      Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0, carry},
+      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, false, 9},
+      Hello{1, 1, "kitchen", "", run, {41}, 0, false, {}, false, 0, {}, true},
+      Welcome{1, {7}, run, "", true, {42}, {}, "", 43, 0, carry},
       Vote{run,
            {42},
            0xfeed,
@@ -103,20 +100,19 @@ inline std::vector<Message> sample_messages() {
            {},
            {},
            true,
-           true,
            0.25F,
            {3, 128},
            77},
       Update{run, {42}, 3e-4F, 0xbeef, 2000, 4, signs.bytes(), {}, false, carry},
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}, {}, {0, 4, 2}}},
-      Hello{1, 1, "kitchen", "", {}, {}, 0, false, {}, true, true, false, kJobVersion, true, sizes},
-      Vote{run,  {42}, 0xfeed, 0, 0,    0,  0,  Abstention::BudgetSpent, "spent", {}, {}, {}, true,
+      Hello{1, 1, "kitchen", "", {}, {}, 0, false, {}, false, kJobVersion, sizes},
+      Vote{run,  {42}, 0xfeed, 0, 0,    0,  0,  Abstention::BudgetSpent, "spent", {}, {}, {},
            true, {},   {},     0, 2.5F, {}, {}, Hindrance::Other},
       FileRequest{"0123abcd", 3},
       FileChunk{"0123abcd", 3, 9, chunk},
-      Welcome{1, {7}, run, "", true, {42}, 0, {}, "", 43, 0.1, {}, {}, false, false, true},
+      Welcome{1, {7}, run, "", true, {42}, {}, "", 43, 0.1, {}, {}, false, false, true},
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}}, true},
-      Welcome{1, {7}, run, "", false, {}, 0, {}, "", 0, 0, {}, {}, false, false, false, true},
+      Welcome{1, {7}, run, "", false, {}, {}, "", 0, 0, {}, {}, false, false, false, true},
       Refuse{RefusalReason::DataMismatch, "other columns", {}, 1, 1, true},
       Goodbye{
           run, GoodbyeReason::Declined, "no data", {}, 0, 1000, 2000, {}, Hindrance::MissingFile},

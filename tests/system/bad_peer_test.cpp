@@ -66,7 +66,7 @@ TEST_CASE("strangers, garbage and a flood of connections do not disturb a run", 
   Rng rng(6);
   std::vector<std::unique_ptr<Stranger>> strangers;
   for (std::size_t i = 0; i < 200; ++i) {
-    strangers.push_back(std::make_unique<Stranger>(scene.port() + static_cast<unsigned>(i % 2)));
+    strangers.push_back(std::make_unique<Stranger>(scene.port()));
     CHECK(strangers.back()->connected());
     if (i % 4 == 1) strangers.back()->send(noise(1 + rng.below(100'000), rng));
     if (i % 4 == 2) strangers.back()->send(greeting() + noise(1 + rng.below(10'000), rng));

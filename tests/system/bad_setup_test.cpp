@@ -54,14 +54,12 @@ void make_state(Scene& scene) {
 
 TEST_CASE("a coordinator whose port is in use exits with code 6 and leaves no files", "[system]") {
   Scene scene;
-  for (const unsigned taken : {scene.port(), scene.port() + 1}) {
-    const PortHolder holder(taken);
-    REQUIRE(holder.open());
-    auto coordinator = scene.start_coordinator();
-    check_says(scene, coordinator, 6,
-               {"tcp://127.0.0.1:" + std::to_string(taken), "in use", "--listen"});
-    CHECK_FALSE(exists(scene.state()));
-  }
+  const PortHolder holder(scene.port());
+  REQUIRE(holder.open());
+  auto coordinator = scene.start_coordinator();
+  check_says(scene, coordinator, 6,
+             {"tcp://127.0.0.1:" + std::to_string(scene.port()), "in use", "--listen"});
+  CHECK_FALSE(exists(scene.state()));
 }
 
 TEST_CASE("a taken port leaves the run alone that --fresh was to set aside", "[system]") {

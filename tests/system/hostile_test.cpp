@@ -140,10 +140,10 @@ TEST_CASE("the memory for a thousand connections is limited and reusable", "[sys
   for (const bool first : {true, false}) {
     std::vector<RawPeer> peers;
     for (std::size_t i = 0; i < kConnections; ++i) {
-      peers.emplace_back(scene.port() + static_cast<unsigned>(i % 2));
+      peers.emplace_back(scene.port());
       REQUIRE(peers.back().connected());
       if (i % 3 == 1) peers.back().say(RawPeer::greeting());
-      if (i % 3 == 2) peers.back().shake_hands(i % 2 == 0 ? "DEALER" : "SUB");
+      if (i % 3 == 2) peers.back().shake_hands("DEALER");
     }
     round = await_rounds(scene, coordinator, round, 20);
     const std::uint64_t now = memory_of(coordinator);
@@ -179,8 +179,8 @@ TEST_CASE("connections beyond the first limit of descriptors do not shut agents 
   require_soon(scene, [&] { return coordinator.says("agents may join"); });
   std::vector<RawPeer> peers;
   for (unsigned i = 0; i < 300; ++i) {
-    peers.emplace_back(scene.port() + i % 2);
-    REQUIRE(peers.back().shake_hands(i % 2 == 0 ? "DEALER" : "SUB"));
+    peers.emplace_back(scene.port());
+    REQUIRE(peers.back().shake_hands("DEALER"));
   }
   auto agents = scene.start_agents();
   await_rounds(scene, coordinator, 0, 20);
@@ -189,7 +189,7 @@ TEST_CASE("connections beyond the first limit of descriptors do not shut agents 
 }
 
 TEST_CASE("a peer that hangs up while its messages wait does not end the process", "[system]") {
-  const auto coordinator = CoordinatorTransport::open({"tcp://127.0.0.1:0", "", 1U << 20U, 2});
+  const auto coordinator = CoordinatorTransport::open({"tcp://127.0.0.1:0", 1U << 20U, 2});
   REQUIRE(coordinator);
   const std::string address = (*coordinator)->agent_endpoint();
   const auto port = std::strtoul(address.c_str() + address.rfind(':') + 1, nullptr, 10);
@@ -254,7 +254,7 @@ TEST_CASE(
   const std::uint64_t before = memory_of(coordinator);
   agents[1].signal(SIGSTOP);
   require_soon(scene, [&] { return agent(scene, 1).at("state") == "lost"; });
-  // 64 updates are kept for a subscriber, and the system's buffers hold some more.
+  // 64 updates are kept for an agent, and the system's buffers hold some more.
   round = await_rounds(scene, coordinator, round, 600);
   if (!kSanitized) CHECK(memory_of(coordinator) < before + (std::uint64_t{16} << 20U));
   agents[1].signal(SIGCONT);

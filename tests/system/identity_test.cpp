@@ -1,6 +1,7 @@
 // With keys on: what each sentence of docs/security.md promises, tried on real processes.
 #include <sys/stat.h>
 
+#include "core/identity/join_key.hpp"
 #include "core/identity/token.hpp"
 #include "core/platform/net/enrolment_client.hpp"
 #include "core/platform/net/keys.hpp"
@@ -176,33 +177,6 @@ TEST_CASE("a revoked agent is disconnected at once, and the others continue", "[
   require_soon(scene, [&] { return scene.status().at("agents_live") == 2; });
 }
 
-TEST_CASE("a revoked agent receives no more updates", "[system][keys]") {
-  KeysScene scene(two_boards());
-  auto coordinator = scene.start_and_wait();
-  scene.enrol_all();
-  auto agents = scene.start_all_joined();
-  await_rounds(scene, coordinator, 0, 5);
-  agents[1].kill();
-  // Reads along with the key of board 1, which it may, until it is revoked.
-  const auto reader = connect(scene, *read_key_file(scene.key(1)));
-  REQUIRE(reader->subscribe(static_cast<std::uint16_t>(scene.port() + 1)));
-  await<Update>(*reader);
-  scene.ordered({"revoke", "agent-1"});
-  const Waker nobody;
-  Received got;
-  const auto drain = [&] {
-    reader->wait(nobody, std::chrono::milliseconds(10));
-    std::size_t taken = 0;
-    while (reader->receive(got)) ++taken;
-    return taken;
-  };
-  const Instant cut = steady_now();
-  while (seconds(steady_now() - cut) < 0.5) drain();  // what was on its way
-  const auto round = await_rounds(scene, coordinator, round_shown(coordinator), 20);
-  CHECK(round > 0);
-  CHECK(drain() == 0);
-}
-
 TEST_CASE("a renamed agent continues under its new name, also after a restart", "[system][keys]") {
   KeysScene scene(two_boards());
   auto coordinator = scene.start_and_wait();
@@ -328,7 +302,6 @@ TEST_CASE("a board joins and votes over one port, which a router may map to anot
   auto token =
       parse_token(scene.token({"--address", "tcp://127.0.0.1:" + std::to_string(outside)}));
   REQUIRE(token);
-  token->enrolment_port = static_cast<std::uint16_t>(outside + 2);  // a closed port
   {
     Wiretap port(outside, scene.port());
     auto joining = scene.join(0, to_text(*token));
@@ -348,6 +321,14 @@ TEST_CASE("a board joins and votes over one port, which a router may map to anot
   CHECK(agent.says("warning") == agent.says("is in RAM"));
 }
 
+KeyPair key_pair_of(const JoinToken& token) {
+  const JoinKey key = join_key_of(hash_secret(token.secret));
+  KeyPair pair;
+  pair.public_key = key.public_key;
+  pair.secret_key = key.secret_key;
+  return pair;
+}
+
 TEST_CASE("a recorded enrolment cannot enrol a board", "[system][keys]") {
   KeysScene scene(two_boards());
   auto coordinator = scene.start_and_wait();
@@ -360,15 +341,16 @@ TEST_CASE("a recorded enrolment cannot enrol a board", "[system][keys]") {
   EnrolRequest request;
   request.secret = parsed->secret;
   request.name = "mallory";
-  const auto answer = request_enrolment(
-      {"tcp://127.0.0.1:" + std::to_string(parsed->enrolment_port), parsed->server_key},
-      make_key_pair(), encode(request), kLong);
+  request.key = make_key_pair().public_key;
+  const auto answer = request_enrolment({parsed->addresses.front(), parsed->server_key},
+                                        key_pair_of(*parsed), encode(request), kLong);
   REQUIRE(answer);
   CHECK(decode_enrol_answer(*answer)->verdict == EnrolVerdict::BadToken);
   CHECK(scene.agent("mallory").is_null());
 }
 
-TEST_CASE("knocking at the enrolment port does not hold up the training", "[system][keys]") {
+TEST_CASE("requests for enrolment without a token are refused, and do not hold up the training",
+          "[system][keys]") {
   KeysScene scene(two_boards());
   auto coordinator = scene.start_and_wait();
   scene.enrol_all();
@@ -378,10 +360,10 @@ TEST_CASE("knocking at the enrolment port does not hold up the training", "[syst
   request.secret = Bytes(16);
   std::size_t refused = 0;
   for (int i = 0; i < 40; ++i) {
-    const auto answer = request_enrolment(
-        {"tcp://127.0.0.1:" + std::to_string(scene.port() + 2), server_key_of(scene)},
-        make_key_pair(), encode(request), std::chrono::milliseconds(300));
-    refused += answer ? 1 : 0;
+    const auto answer =
+        request_enrolment({"tcp://127.0.0.1:" + std::to_string(scene.port()), server_key_of(scene)},
+                          make_key_pair(), encode(request), std::chrono::milliseconds(300));
+    refused += !answer && answer.error().kind == ErrorKind::Missing ? 1 : 0;
   }
   CHECK(refused >= 10);
   await_rounds(scene, coordinator, std::max(before, round_shown(coordinator)), 10);

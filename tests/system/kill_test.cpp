@@ -73,7 +73,7 @@ TEST_CASE("a killed agent has its name back at once, however seldom agents show 
           "[system]") {
   auto knobs = endless_job();
   // Without word from the closed connection the name would be taken for 75 s, longer than this
-  // test waits. An update that came before its subscription is asked for within 38 s.
+  // test waits.
   knobs.heartbeat_s = 30;
   knobs.silence_s = 10'000;
   Scene scene(knobs, Keys::None);

@@ -104,11 +104,10 @@ TEST_CASE(
   require_soon(scene, [&] { return manager.heard("STATUS=waiting for agents: 0 of 4"); });
   require_soon(scene, [&] { return manager.heard("WATCHDOG=1"); });
 
-  write_text(file, "listen_updates = \"tcp://127.0.0.1:1\"\n");
+  write_text(file, "keep_runs = 3\n");
   coordinator.signal(SIGHUP);
   require_soon(scene, [&] { return manager.heard("RELOADING=1"); });
-  require_soon(scene,
-               [&] { return coordinator.says("listen_updates: changed; restart to apply"); });
+  require_soon(scene, [&] { return coordinator.says("keep_runs: changed; restart to apply"); });
   coordinator.signal(SIGTERM);
   require_exit(scene, coordinator, 0);
   CHECK(manager.heard("STOPPING=1"));

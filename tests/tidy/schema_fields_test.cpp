@@ -23,18 +23,19 @@ std::stringstream words_of(std::istream& schema) {
   return words;
 }
 
-/// "Table.field" for each field, except for the body of a root table.
+/// "Table.field" for each field, except for the body of a root table and deprecated fields.
 Fields fields_of_schema(std::istream& schema) {
   Fields fields;
   std::stringstream words = words_of(schema);
-  std::string table, before;
+  std::string table, field, before;
   for (std::string word; words >> word; before = word) {
     if (table.empty() && (before == "table" || before == "struct")) table = word + ".";
     if (before == "root_type") fields.erase(word + ".body");
+    if (word == "deprecated") fields.erase(field);
     if (word == "}")
       table.clear();
     else if (!table.empty() && (before == "{" || before == ";"))
-      fields.insert(table + word);
+      fields.insert(field = table + word);
   }
   return fields;
 }
@@ -67,7 +68,8 @@ bool is_only_sent_to_boards(const std::string& field) {
 
 TEST_CASE("the fields of a schema are found in any layout", "[tidy]") {
   std::istringstream schema(
-      "table A { one: int; // no: field;\n two : [float] (id: 1); body:int; }\n"
+      "table A { one: int; // no: field;\n two : [float] (id: 1); old: int (deprecated); body:int; "
+      "}\n"
       "struct B\n{x_1:int;} union U { A } table R { body: U; more: bool; } root_type R;");
   CHECK(fields_of_schema(schema) == Fields{"A.one", "A.two", "A.body", "B.x_1", "R.more"});
 }

@@ -49,12 +49,12 @@ read_demo_options() {
 # mirrored mode, in which a closed port does not refuse it.
 port_is_free() { ! grep -qsE ":$(printf %04X "$1") [0-9A-F:]+ 0A " /proc/net/tcp{,6}; }
 
-# Below the range from which the system serves outgoing connections. Updates use the next port.
+# Below the range from which the system serves outgoing connections.
 choose_port() {
   local port tries
   for ((tries = 0; tries < 100; tries++)); do
     port=$((20000 + RANDOM % 10000))
-    if port_is_free "$port" && port_is_free "$((port + 1))"; then
+    if port_is_free "$port"; then
       printf '%s' "$port"
       return
     fi

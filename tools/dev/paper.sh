@@ -20,7 +20,7 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet-figure-1)
       need_packages build paper
       ;;
-    fig2 | unequal | combinations | batches | liars | absence | distribution | traffic | switch | optimisers)
+    fig2 | unequal | combinations | batches | liars | absence | distribution | traffic | switch)
       need_packages build paper demo
       ;;
     sets | nights)

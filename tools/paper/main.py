@@ -56,8 +56,7 @@ def parse():
     parser.add_argument("--binaries", help=argparse.SUPPRESS)
     studies = parser.add_subparsers(dest="study", required=True)
     for name, (module, text) in STUDIES.items():
-        study = studies.add_parser(name, aliases=["optimisers"] if name == "traffic" else [],
-                                   help=text, description=text)
+        study = studies.add_parser(name, help=text, description=text)
         study.add_argument("--json", metavar="FILE", help="write the figures there as well")
         study.add_argument("--processes", type=int, default=os.cpu_count() or 1,
                            help="runs at once (one for each processor)")

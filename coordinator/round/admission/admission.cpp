@@ -4,9 +4,9 @@
 #include <bit>
 #include <vector>
 
-#include "coordinator/round/admission/agents_job.hpp"
 #include "coordinator/round/admission/data_comparison.hpp"
 #include "coordinator/round/admission/data_terms.hpp"
+#include "coordinator/round/admission/release_check.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/name.hpp"
 #include "core/base/text.hpp"
@@ -21,36 +21,22 @@ constexpr std::uint64_t kFailuresLogged = 64;
 // Limits the messages that hellos of one agent cause to another one.
 constexpr Duration kCheckEvery = std::chrono::milliseconds(100);
 constexpr Duration kTwoFor = std::chrono::minutes(5);
-constexpr std::uint16_t kDeclinesSince = 4;  // Hello::job_version
 
 }  // namespace
 
-std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& key_name,
-                                       const Job& job) {
+std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& key_name) {
   const std::string& name = key_name.empty() ? hello.name : key_name;
   if (!hello.name.empty() && hello.name != name)
     return Refuse{RefusalReason::NameMismatch,
                   "this board's key is enrolled as '" + name + "', and it calls itself '" +
                       hello.name + "'; leave the name out of its configuration",
                   {}};
-  if (hello.protocol_max < kProtocolOldest || hello.protocol_min > kProtocol)
-    return Refuse{RefusalReason::Protocol,
-                  "this coordinator speaks protocol " + std::to_string(kProtocolOldest) + " to " +
-                      std::to_string(kProtocol) + ", agent " + names_text({name}) + " speaks " +
-                      std::to_string(hello.protocol_min) + " to " +
-                      std::to_string(hello.protocol_max) + "; update the older one",
-                  {}};
-  const std::string unknown = setting_unknown_to(hello.job_version, job);
-  if (unknown.empty()) return std::nullopt;
-  return Refuse{RefusalReason::Protocol,
-                "the job has " + unknown + ", which the version of agent " + names_text({name}) +
-                    " does not know; update that agent",
-                {}};
+  return refusal_of_release(hello, name);
 }
 
 bool Admission::check_hello(Instant now, const PeerId& peer, const Hello& hello,
                             const std::string& key_name) {
-  auto refusal = refusal_of_hello(hello, key_name, run_.job);
+  auto refusal = refusal_of_hello(hello, key_name);
   if (!refusal) return true;
   if (refusal->reason == RefusalReason::Protocol && std::has_single_bit(++too_old_))
     run_.out.note(NoteLevel::Warning, refusal->text);
@@ -72,7 +58,7 @@ Admission::Claim Admission::claim_name(Instant now, const PeerId& peer, const He
   return {name, run_.roster.join(peer, name, now, taken_for), proven, shared};
 }
 
-Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, const Claim& claim) {
+Member* Admission::admit(Instant now, const PeerId& peer, const Claim& claim) {
   const auto& [name, joined, proven, shared] = claim;
   if (!joined) {
     const bool taken = joined.error().kind == ErrorKind::Denied;
@@ -87,9 +73,6 @@ Member* Admission::admit(Instant now, const PeerId& peer, const Hello& hello, co
     return nullptr;
   }
   (*joined)->proven = proven;
-  (*joined)->abilities.one_connection = hello.one_connection;
-  (*joined)->abilities.sends_tensors = hello.sends_tensors;
-  (*joined)->abilities.carries = hello.carries;
   if (awaited_.has(name)) awaited_.add(name);
   return *joined;
 }
@@ -152,7 +135,7 @@ bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
       why +=
           "; the run takes its columns from the first boards that join, unless the job lists them "
           "in data.features";
-    member.declined = run_.out.serving() && hello.job_version >= kDeclinesSince;
+    member.declined = run_.out.serving();
     refuse_data(now, member, std::move(why));
     return false;
   }
@@ -164,8 +147,6 @@ bool Admission::accept_data(Instant now, Member& member, const Hello& hello,
   member.data = *std::move(data);
   run_.roster.mark_ready(member);
   if (!begun_with) ready_data_.add(member);
-  note_no_holdout(member);
-  note_no_adaptation(member, hello);
   if (member.statistics.joins() == 0)
     for (Note& note : DataComparison::check_few_samples(run_.job, member))
       run_.out.note_on_agent(AgentTopic::FewSamples, note.level, std::move(note.text));
@@ -274,29 +255,6 @@ void Admission::refuse_data(Instant now, Member& member, std::string why) {
   run_.roster.leave(member);
 }
 
-/// Logs that an agent does not support evaluate.holdout.
-void Admission::note_no_holdout(const Member& member) {
-  if (!run_.job.evaluate.holdout || member.data.held_out || std::exchange(old_agent_logged_, true))
-    return;
-  run_.out.note(
-      NoteLevel::Info,
-      "agent " + member.name +
-          " is too old for evaluate.holdout, so it trains on all of its samples and does "
-          "not evaluate the model; upgrade the agent (only the first such agent is logged)");
-}
-
-void Admission::note_no_adaptation(const Member& member, const Hello& hello) {
-  constexpr std::uint16_t kAdaptsSince = 4;
-  if (!run_.job.training.adapt || hello.job_version >= kAdaptsSince ||
-      std::exchange(no_adaptation_logged_, true))
-    return;
-  run_.out.note(NoteLevel::Info,
-                "agent " + member.name +
-                    " is too old for training.adapt, so it will not adapt the shared model; "
-                    "upgrade the agent (only the first such agent is "
-                    "logged)");
-}
-
 void Admission::save_agent(Member& member) {
   member.saved_samples = member.data.samples;
   run_.out.add(SaveAgent{member.name, member.id, member.data.samples});
@@ -309,7 +267,6 @@ Welcome Admission::welcome_for(const Member& member) const {
   welcome.job = job_text_;
   welcome.begun = run_.phase != RunPhase::Gathering;
   welcome.round = run_.replica.next_round();
-  welcome.update_port = member.abilities.one_connection ? 0 : update_port_;
   welcome.holdout = run_.job.evaluate.holdout.value_or(0);
   welcome.adapt = run_.job.training.adapt;
   welcome.serving = run_.out.serving();

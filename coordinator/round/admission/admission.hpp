@@ -13,10 +13,9 @@
 
 namespace signet {
 
-/// The refusal for an agent whose name or version does not allow it to take part in `job`.
-/// `key_name` is "" without keys.
-std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& key_name,
-                                       const Job& job);
+/// The refusal for an agent whose name or release does not allow it to take part. `key_name`
+/// is "" without keys.
+std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& key_name);
 
 /// Decides who may join a run, under which name and with which data, and tells them the job. After
 /// a restart, it knows who is not back yet.
@@ -24,11 +23,10 @@ class Admission {
  public:
   /// `unequal_job_text` replaces `job_text` after use_unequal_job().
   Admission(const RunContext& run, std::string job_text, std::string unequal_job_text,
-            std::uint16_t update_port, ExpectedAgents expected)
+            ExpectedAgents expected)
       : run_(run),
         job_text_(std::move(job_text)),
         unequal_job_text_(std::move(unequal_job_text)),
-        update_port_(update_port),
         expected_(std::move(expected)),
         awaited_({}, run.job.round, {}) {}
 
@@ -46,7 +44,7 @@ class Admission {
   Claim claim_name(Instant now, const PeerId& peer, const Hello& hello,
                    const std::string& key_name);
   /// Null if the claim has failed.
-  Member* admit(Instant now, const PeerId& peer, const Hello& hello, const Claim& claim);
+  Member* admit(Instant now, const PeerId& peer, const Claim& claim);
   /// Makes the member ready, or removes it if its data do not fit.
   bool accept_data(Instant now, Member& member, const Hello& hello,
                    const std::optional<Normalisation>& begun_with);
@@ -72,7 +70,6 @@ class Admission {
   const AwaitedBoards& awaited() const { return awaited_; }
   ExpectedAgents& expected() { return expected_; }
   const ExpectedAgents& expected() const { return expected_; }
-  std::uint16_t update_port() const { return update_port_; }
   /// True if another board wants to join under this agent's name, which it cannot while this one is
   /// connected.
   static bool shares_name(const Member& member, Instant now);
@@ -85,20 +82,16 @@ class Admission {
   bool lacks_trainer(const Member& member, const Hello& hello);
   void decide_columns(Instant now);
   void note_failure(Instant now, const std::string& name, const Reason& why);
-  void note_no_holdout(const Member& member);
-  void note_no_adaptation(const Member& member, const Hello& hello);
   void save_agent(Member& member);
 
   RunContext run_;
   std::string job_text_, unequal_job_text_;
-  std::uint16_t update_port_;
   ExpectedAgents expected_;
   AwaitedBoards awaited_;
   std::map<std::string, Hello> deferred_;  // see defer_data()
   ReadyData ready_data_;
   std::set<std::string> without_trainer_;  // agents for which that was logged
-  std::uint64_t too_old_ = 0;              // hellos of agents that cannot follow the job
-  bool old_agent_logged_ = false, no_adaptation_logged_ = false;
+  std::uint64_t too_old_ = 0;              // refused hellos of other releases
 };
 
 }  // namespace signet

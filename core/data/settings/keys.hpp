@@ -12,7 +12,7 @@
 namespace signet {
 
 /// A key of the job that sets a member of DataSpec. The job's parser and canonical text, the
-/// metadata of model files, the checks of formats and of agents' versions, and the documentation
+/// metadata of model files, the checks of formats, and the documentation
 /// follow from it.
 struct DataKey {
   /// When the canonical text has the key. New keys have IfSet, so that earlier versions can read
@@ -22,8 +22,7 @@ struct DataKey {
   std::string_view path;  ///< such as "data.gap_s"
   key_type::Any type;
   std::vector<std::string_view> formats = {};  ///< those that accept the key; empty: all
-  /// The first Hello::job_version that knows the key; older agents are refused if it is set. A new
-  /// key has a higher one than any released agent.
+  /// The kJobVersion of the first release that knows the key; see `changes_inputs`.
   std::uint16_t since = 0;
   /// A version that ignored the key in a model file would predict wrongly. Such a file gets a name
   /// of its format that earlier versions refuse.
@@ -62,7 +61,7 @@ const DataKey& data_key(std::string_view name);
 /// The time between the rows of data.resample; 0 without that key.
 std::int64_t resampled_interval_ms(const DataSpec& data);
 
-/// The first Hello::job_version that resamples the readings of jobs other than forecasts.
+/// The first kJobVersion that resamples the readings of jobs other than forecasts.
 inline constexpr std::uint16_t kAnyResamplingSince = 6;
 inline bool resamples_without_forecast(const DataSpec& data) {
   return data.table.resamples() && !data.series.forecasts();

@@ -33,12 +33,9 @@ inline constexpr std::size_t kMessageFramesMax = 8;
 /// A received message of 1 to kMessageFramesMax frames, each with 0 to message_max bytes. The
 /// sender is identified by the transport, not by the message.
 struct Received {
-  std::string peer;        ///< routing id of the sender; empty for agents
-  std::string key;         ///< coordinator: the sender's public key; empty without encryption
-  int connection = -1;     ///< internal to the transport: descriptor of the connection
-  bool broadcast = false;  ///< agent: received over the SUB socket
-  bool wants_enrolment =
-      false;  ///< coordinator: a request for enrolment that arrived at the port of agents
+  std::string peer;     ///< routing id of the sender; empty for agents
+  std::string key;      ///< coordinator: the sender's public key; empty without encryption
+  int connection = -1;  ///< internal to the transport: descriptor of the connection
   std::vector<std::unique_ptr<Frame>> frames;
 };
 
@@ -48,10 +45,9 @@ using Gate = std::function<bool(const std::string& key)>;
 using RefusalWatch = std::function<void(const std::string& key, const std::string& address)>;
 
 /// Counts since the start. Bytes include ZMTP 3 headers (2 bytes per frame, 9 from 256 bytes on)
-/// and the 33 bytes per frame that CURVE adds, but no handshakes, heartbeats, subscriptions, or
-/// headers of TCP/IP.
+/// and the 33 bytes per frame that CURVE adds, but no handshakes, heartbeats, or headers of TCP/IP.
 struct Traffic {
-  std::uint64_t sent = 0, received = 0;  ///< bytes; broadcasts count once per subscriber
+  std::uint64_t sent = 0, received = 0;  ///< bytes
   std::uint64_t lost = 0;                ///< messages not sent: no connection, or a full queue
   std::uint64_t refused = 0;             ///< received messages with invalid frames or keys
 };
@@ -62,23 +58,18 @@ enum class Sent { Queued, Lost, NoPeer };
 
 /// Limit of a question on the control socket, in bytes, with the part of a file that it may carry.
 inline constexpr std::size_t kQuestionMax = std::size_t{272} << 10U;
-/// Limit of a message on the enrolment socket, in bytes. Handshakes need fewer than 600.
+/// Limit of a message of an enrolment, in bytes. Handshakes need fewer than 600.
 inline constexpr std::size_t kEnrolmentMax = 1024;
 
-/// The coordinator's sockets: a ROUTER for everything that agents need, and an XPUB (a PUB that
-/// reports its subscribers) for agents that take updates from a separate port, like those of 0.1.0.
+/// The coordinator's sockets: a ROUTER for all that boards need, and one for the operator.
 /// Only one thread at a time may use a transport.
 class CoordinatorTransport {
  public:
-  /// Both sockets require CURVE and a key that `gate` accepts. It is called for each connection and
-  /// each message, on the thread that uses the transport.
+  /// The socket of boards requires CURVE and a key that `gate` accepts. It is called for each
+  /// connection and each message, on the thread that uses the transport.
   struct Encryption {
     KeyPair keys;  ///< of the coordinator
     Gate gate;
-    /// Address of a third socket, for boards with version 0.1.0 that are not in the fleet yet. It
-    /// accepts any key, but only serves enrolment. "": the host of `listen`, and its port + 2 (with
-    /// port 0, the system selects one).
-    std::string listen_enrolment;
     /// True if the owner of this key may connect to `listen`, but only for enrolment. Empty: nobody
     /// may.
     Gate may_enrol = {};
@@ -88,9 +79,8 @@ class CoordinatorTransport {
     /// Such as "tcp://0.0.0.0:7300". With port 0, the system selects one. localhost is 127.0.0.1
     /// and ::1.
     std::string listen;
-    std::string listen_updates;   ///< "": same host, next port (port 0: the system selects one)
     std::size_t message_max = 0;  ///< > 0: limit of a frame; larger ones close their connection
-    int queue_max = 64;           ///< > 0: limit of queued messages per peer, direction and socket
+    int queue_max = 64;           ///< > 0: limit of queued messages per peer and direction
     std::optional<Encryption> encryption = {};  ///< none: anybody may connect and read all traffic
   };
   /// Fails with Unavailable if the port is in use or the address does not belong to this machine,
@@ -100,9 +90,6 @@ class CoordinatorTransport {
   virtual ~CoordinatorTransport() = default;
 
   virtual std::string agent_endpoint() const = 0;  ///< with the actual port
-  virtual std::string update_endpoint() const = 0;
-  virtual std::uint16_t update_port() const = 0;
-  virtual std::uint16_t enrolment_port() const = 0;  ///< 0 without encryption
 
   /// Closes the connections of a key that the gate no longer accepts. Its messages are rejected in
   /// any case.
@@ -128,16 +115,14 @@ class CoordinatorTransport {
   bool send(const std::string& peer, const std::vector<Bytes>& frames) {
     return deliver(peer, frames) == Sent::Queued;
   }
-  /// Sends to all subscribers, and to `peers` over their own connections, without blocking. If a
-  /// queue is full, its peer does not get the message, which is counted. It then gets no updates
-  /// until it sends a message, so that its queue has space for answers. Returns the peers whose
-  /// connection is closed.
+  /// Sends to all `peers` without blocking. If a queue is full, its peer does not get the message,
+  /// which is counted. It then gets no updates until it sends a message, so that its queue has
+  /// space for answers. Returns the peers whose connection is closed.
   virtual std::vector<std::string> publish(const std::vector<Bytes>& frames,
                                            const std::vector<std::string>& peers) = 0;
-  void publish(const std::vector<Bytes>& frames) { publish(frames, {}); }
   virtual Traffic traffic() const = 0;
 
-  /// Closes all connections, drops all queued messages, and listens again at the same ports and
+  /// Closes all connections, drops all queued messages, and listens again at the same port and
   /// path; agents reconnect. This limits memory in an attack: libzmq limits the size of frames, but
   /// not their number in an incomplete message. Fails like open() and open_control(); the transport
   /// does not listen afterwards.
@@ -161,11 +146,10 @@ class CoordinatorTransport {
   virtual bool answer_control(const Received& question, ByteView answer) = 0;
 };
 
-/// The agent's sockets: a DEALER for the ROUTER, and a SUB for the XPUB of coordinators that only
-/// send updates there. They reconnect automatically after 0.2 s, later up to 2 s. After a protocol
-/// error, however, libzmq gives up silently: this happens if a frame exceeds message_max, or if the
-/// port is not a ZeroMQ socket. Therefore call reconnect() if the coordinator has been silent for
-/// too long.
+/// The agent's socket: a DEALER for the ROUTER. It reconnects automatically after 0.2 s, later up
+/// to 2 s. After a protocol error, however, libzmq gives up silently: this happens if a frame
+/// exceeds message_max, or if the port is not a ZeroMQ socket. Therefore call reconnect() if the
+/// coordinator has been silent for too long.
 class AgentTransport {
  public:
   struct Encryption {
@@ -185,10 +169,7 @@ class AgentTransport {
   static Result<std::unique_ptr<AgentTransport>> open(const Options& options);
   virtual ~AgentTransport() = default;  ///< as for the coordinator
 
-  /// Subscribes to updates at the coordinator's host and this port, or to none if it is 0.
-  /// Reconnects if the port has changed.
-  virtual Status subscribe(std::uint16_t port) = 0;
-  /// Closes both connections, drops queued messages, and connects again. An address from which no
+  /// Closes the connection, drops queued messages, and connects again. An address from which no
   /// message has come is tried last.
   virtual Status reconnect() = 0;
   virtual bool wait(const Waker& waker, Duration timeout) = 0;  ///< as for the coordinator

@@ -98,13 +98,6 @@ class Agent final : public AgentTransport {
     return reconnect_now();
   }
 
-  Status subscribe(std::uint16_t port) override {
-    if (port == update_port_ && (updates_ || port == 0)) return {};
-    update_port_ = port;
-    if (port == 0) return updates_.close_at_once(), Status();
-    return routes_.empty() ? Status() : connect_updates();
-  }
-
   Status reconnect() override {
     // The address accepted a connection, but sent no messages.
     if (current_ != nullptr && !heard_) prefer(current_->route, false);
@@ -113,7 +106,6 @@ class Agent final : public AgentTransport {
 
   bool wait(const Waker& waker, Duration timeout) override {
     sockets_.clear();
-    sockets_.push_back(&updates_);
     if (current_ != nullptr) sockets_.push_back(&current_->dealer);
     for (auto& attempt : attempts_) sockets_.push_back(&attempt->monitor.socket());
     const Duration others = others_at_ == kNever ? timeout : others_at_ - steady_now();
@@ -123,17 +115,13 @@ class Agent final : public AgentTransport {
     } else {
       look_at_connections();
     }
-    return (current_ != nullptr && current_->dealer.may_have()) || updates_.may_have();
+    return current_ != nullptr && current_->dealer.may_have();
   }
 
   bool receive(Received& into) override {
-    // Alternates, so that a flood on one socket cannot block the other.
-    updates_first_ = !updates_first_;
-    for (const bool updates : {updates_first_, !updates_first_}) {
-      into.broadcast = updates;
-      if (updates ? updates_.take(false, into, traffic_) : take_answer(into)) return true;
-    }
-    return false;
+    if (current_ == nullptr || !current_->dealer.take(false, into, traffic_)) return false;
+    if (!std::exchange(heard_, true)) prefer(current_->route, true);
+    return true;
   }
 
   bool send(const std::vector<Bytes>& frames) override {
@@ -180,12 +168,6 @@ class Agent final : public AgentTransport {
  private:
   std::size_t frame_extra() const { return options_.encryption ? kCurveBytes : 0; }
 
-  bool take_answer(Received& into) {
-    if (current_ == nullptr || !current_->dealer.take(false, into, traffic_)) return false;
-    if (!std::exchange(heard_, true)) prefer(current_->route, true);
-    return true;
-  }
-
   /// Moves `route` to the front or the end of the order.
   void prefer(const Route& route, bool first) {
     const auto at = std::ranges::find(routes_, route);
@@ -200,14 +182,12 @@ class Agent final : public AgentTransport {
   Status reconnect_now() {
     for (auto& attempt : attempts_) attempt->close_at_once();
     attempts_.clear();
-    updates_.close_at_once();
     current_ = nullptr;
     connected_ = heard_ = false;
     connecting_since_ = steady_now();
     others_at_ = routes_.size() > 1 ? connecting_since_ + kHeadStart : kNever;
     if (routes_.empty()) return {};
-    auto connected = attempt(routes_.front());
-    return connected && update_port_ != 0 ? connect_updates() : connected;
+    return attempt(routes_.front());
   }
 
   /// Tries all other routes in parallel.
@@ -284,7 +264,6 @@ class Agent final : public AgentTransport {
     if (!another) return;
     heard_ = false;
     attempt.dealer.pending();  // resets the descriptor; no message has come yet
-    if (update_port_ != 0 && updates_route_ != attempt.route) std::ignore = connect_updates();
   }
 
   void keep_only(const Attempt& one) {
@@ -303,43 +282,31 @@ class Agent final : public AgentTransport {
   Status attempt(const Route& route) {
     auto next = std::make_unique<Attempt>();
     next->route = route;
-    Attempt& made = *next;
-    auto connected = connect(made.dealer, zmq::socket_type::dealer, route, &made.monitor);
+    auto connected = connect(*next);
     if (connected) attempts_.push_back(std::move(next));
     return connected;
   }
 
-  /// Uses the address of the current connection, or the one that is tried first.
-  Status connect_updates() {
-    updates_.close_at_once();
-    updates_route_ = current_ == nullptr ? routes_.front() : current_->route;
-    const Route route{{updates_route_.to.host, update_port_}, updates_route_.v6};
-    return connect(updates_, zmq::socket_type::sub, route, nullptr);
-  }
-
-  Status connect(WatchedSocket& watched, zmq::socket_type type, const Route& route,
-                 ConnectionMonitor* monitor) {
+  Status connect(Attempt& attempt) {
+    const Route& route = attempt.route;
     zmq::socket_t socket;  // destroyed after its monitor
     const int failed = error_of([&] {
       zmq::context_t& context = context_for(route);
-      socket = zmq::socket_t(context, type);
+      socket = zmq::socket_t(context, zmq::socket_type::dealer);
       set_common_options(socket, options_.message_max, options_.queue_max, frame_extra());
       socket.set(opt::reconnect_ivl_max, kRetryMaxMs);
       socket.set(opt::connect_timeout, kConnectMaxMs);
       if (is_host_name(route.to.host)) socket.set(opt::ipv6, route.v6);
       if (options_.encryption)
         connect_encrypted(socket, options_.encryption->keys, options_.encryption->server_key);
-      if (type == zmq::socket_type::sub) socket.set(opt::subscribe, "");
-      if (monitor != nullptr) {
-        // Otherwise votes for an unreachable coordinator would be queued and arrive late.
-        socket.set(opt::immediate, true);
-        monitor->open(context, socket, std::to_string(++dealers_));
-      }
+      // Otherwise votes for an unreachable coordinator would be queued and arrive late.
+      socket.set(opt::immediate, true);
+      attempt.monitor.open(context, socket, std::to_string(++dealers_));
       socket.connect(route.to.text());
-      watched.open(std::move(socket), frame_extra());
+      attempt.dealer.open(std::move(socket), frame_extra());
     });
     if (failed == 0) return {};
-    if (monitor != nullptr) monitor->close_at_once();
+    attempt.monitor.close_at_once();
     if (failed != EINVAL) return system_error(failed, route.to.text(), "cannot be connected to");
     return Error{ErrorKind::Malformed, "address \"" + route.to.text() +
                                            "\" is not valid; write it like "
@@ -349,13 +316,10 @@ class Agent final : public AgentTransport {
   Options options_;
   std::vector<Endpoint> fixed_, addresses_;  // those of the options; these and the found ones
   std::vector<Route> routes_;                // for addresses_, in the order of attempts
-  std::uint16_t update_port_ = 0;
   std::optional<zmq::context_t> context_;
   std::map<std::pair<std::string, bool>, zmq::context_t> name_contexts_;  // by host and family
   std::vector<std::unique_ptr<Attempt>> attempts_;
-  Attempt* current_ = nullptr;  // the attempt with the current or last connection
-  WatchedSocket updates_;
-  Route updates_route_;                  // to the agents' port there
+  Attempt* current_ = nullptr;           // the attempt with the current or last connection
   std::vector<WatchedSocket*> sockets_;  // for wait()
   std::uint64_t dealers_ = 0, connections_ = 0;
   bool connected_ = false;
@@ -363,7 +327,6 @@ class Agent final : public AgentTransport {
   Instant connecting_since_{}, others_at_ = kNever;
   Trouble trouble_ = Trouble::None;
   NowAndThen look_anyway_;
-  bool updates_first_ = false;
   Traffic traffic_;
 };
 

@@ -10,8 +10,8 @@ constexpr const char* kZapEndpoint = "inproc://zeromq.zap.01";
 constexpr std::size_t kKeyBytes = 32, kKeyText = 40;
 // Frames of a ZAP request at a ROUTER: the requester, an empty frame, then the fields of the
 // specification.
-constexpr std::size_t kAsker = 0, kRequestId = 3, kDomain = 4, kAddress = 5, kMechanism = 7,
-                      kKey = 8, kParts = 9;
+constexpr std::size_t kAsker = 0, kRequestId = 3, kAddress = 5, kMechanism = 7, kKey = 8,
+                      kParts = 9;
 
 std::vector<std::string> take_parts(zmq::socket_t& socket) {
   std::vector<std::string> parts;
@@ -39,10 +39,8 @@ void Authenticator::open(zmq::context_t& context, Gate gate, Gate may_enrol,
   socket_.open(std::move(socket));
 }
 
-bool Authenticator::accepts(const std::string& key, const std::string& domain) const {
-  if (key.empty()) return false;
-  if (domain == kEnrolmentDomain || gate_(key)) return true;
-  return domain == kAgentsDomain && may_enrol_ && may_enrol_(key);
+bool Authenticator::accepts(const std::string& key) const {
+  return !key.empty() && (gate_(key) || (may_enrol_ && may_enrol_(key)));
 }
 
 void Authenticator::answer() {
@@ -51,7 +49,7 @@ void Authenticator::answer() {
     if (request.empty()) return;
     std::string key;
     if (request.size() == kParts && request[kMechanism] == "CURVE") key = key_text(request[kKey]);
-    const bool welcome = accepts(key, request[kDomain]);
+    const bool welcome = accepts(key);
     if (!welcome && !key.empty() && on_refusal_) on_refusal_(key, request[kAddress]);
     const std::string id = request.size() > kRequestId ? request[kRequestId] : "";
     const std::array<std::string, 8> parts{
@@ -63,11 +61,11 @@ void Authenticator::answer() {
   }
 }
 
-void serve_encrypted(zmq::socket_t& socket, const KeyPair& keys, const char* domain) {
+void serve_encrypted(zmq::socket_t& socket, const KeyPair& keys) {
   socket.set(opt::curve_server, true);
   socket.set(opt::curve_publickey, keys.public_key);
   socket.set(opt::curve_secretkey, keys.secret_key);
-  socket.set(opt::zap_domain, domain);
+  socket.set(opt::zap_domain, "agents");
 }
 
 void connect_encrypted(zmq::socket_t& socket, const KeyPair& own, const std::string& server_key) {

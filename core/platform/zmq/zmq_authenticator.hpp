@@ -8,12 +8,6 @@
 
 namespace signet::zeromq {
 
-// ZAP domains: the socket of agents, which also accepts boards that may ask for enrolment; other
-// sockets for enrolled keys only; and the socket for any key.
-inline constexpr const char* kAgentsDomain = "agents";
-inline constexpr const char* kFleetDomain = "fleet";
-inline constexpr const char* kEnrolmentDomain = "enrolment";
-
 /// Answers libzmq's requests whether the owner of a key may connect (ZAP, rfc.zeromq.org/spec/27).
 /// Accepted keys become the User-Id of their connection.
 class Authenticator {
@@ -26,7 +20,7 @@ class Authenticator {
   WatchedSocket& socket() { return socket_; }
 
  private:
-  bool accepts(const std::string& key, const std::string& domain) const;
+  bool accepts(const std::string& key) const;
 
   WatchedSocket socket_;
   Gate gate_, may_enrol_;
@@ -34,7 +28,7 @@ class Authenticator {
 };
 
 /// Requires CURVE for a server socket, with a ZAP request for each connection.
-void serve_encrypted(zmq::socket_t& socket, const KeyPair& keys, const char* domain);
+void serve_encrypted(zmq::socket_t& socket, const KeyPair& keys);
 
 /// Requires CURVE for a client socket. The server must have `server_key`.
 void connect_encrypted(zmq::socket_t& socket, const KeyPair& own, const std::string& server_key);

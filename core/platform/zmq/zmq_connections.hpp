@@ -15,8 +15,7 @@ namespace signet::zeromq {
 /// (ZMQ_SRCFD), and after shutdown(2) libzmq treats the connection as broken.
 class Connections {
  public:
-  /// Records that a message came over `descriptor`. `routing_id` is unique per connection; if it is
-  /// empty, each message may be the first one of a connection.
+  /// Records that a message came over `descriptor`. `routing_id` is unique per connection.
   void note(int descriptor, const std::string& key, const std::string& routing_id);
   /// Closes all connections of `key`.
   void cut_off(const std::string& key);

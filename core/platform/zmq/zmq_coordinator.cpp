@@ -18,10 +18,8 @@
 namespace signet {
 namespace zeromq {
 
-constexpr int kControlQueue = 16;       // queued questions or answers per client
-constexpr int kEnrolmentQueue = 4;      // queued messages per board
-constexpr int kWaitingRequests = 64;    // for enrolment, of all boards
-constexpr int kSubscriptionMax = 4096;  // bytes; ours have 1, handshakes fewer than 1000
+constexpr int kControlQueue = 16;     // queued questions or answers per client
+constexpr int kWaitingRequests = 64;  // for enrolment, of all boards
 // Connections that wait to be accepted, as after a restart. Linux limits it to net.core.somaxconn.
 // Only with keys: without them, each stranger's connection may bring a full queue of messages, and
 // libzmq's default of 100 slows their arrival.
@@ -50,9 +48,9 @@ class Coordinator final : public CoordinatorTransport {
   }
 
   Status start(const Options& options) {
-    auto control = parse_endpoint(options.listen);
-    if (!control) return control.error();
-    control_ = *control;
+    auto address = parse_endpoint(options.listen);
+    if (!address) return address.error();
+    address_ = *address;
     options_ = options;
     if (options.encryption) {
       gate_ = options.encryption->gate;
@@ -61,28 +59,21 @@ class Coordinator final : public CoordinatorTransport {
     }
     const int failed = error_of([&] { make_sockets(options); });
     if (failed != 0) return system_error(failed, options.listen, "no sockets");
-    return bind_all(options);
+    return bind_to(router_.use(), address_);
   }
 
-  std::string agent_endpoint() const override { return control_.text(); }
-  std::string update_endpoint() const override { return update_.text(); }
-  std::uint16_t update_port() const override { return update_.port; }
-  std::uint16_t enrolment_port() const override { return enrolment_.port; }
+  std::string agent_endpoint() const override { return address_.text(); }
 
   bool wait(const Waker& waker, Duration timeout) override {
-    const std::array sockets{&router_, &updates_, &control_socket_, &enrolment_socket_,
-                             &authenticator_.socket()};
+    const std::array sockets{&router_, &control_socket_, &authenticator_.socket()};
     const bool any = wait_for(sockets, waker, requests_.empty() ? timeout : Duration::zero());
     if (look_anyway_.due())
-      for (WatchedSocket* socket : {&authenticator_.socket(), &control_socket_, &enrolment_socket_})
-        socket->changed();
+      for (WatchedSocket* socket : {&authenticator_.socket(), &control_socket_}) socket->changed();
     authenticator_.answer();
-    if (updates_.pending()) count_subscribers();
     return any;
   }
 
   bool receive(Received& into) override {
-    into.broadcast = false;
     while (router_.take(true, into, traffic_)) {
       if (!full_peers_.empty()) full_peers_.erase(into.peer);
       connections_.note(into.connection, into.key, into.peer);
@@ -96,17 +87,14 @@ class Coordinator final : public CoordinatorTransport {
   std::set<std::string> open_peers() const override { return connections_.open_peers(); }
 
   bool receive_enrolment(Received& into) override {
-    Traffic not_counted;
-    into.wants_enrolment = false;
-    if (requests_.empty()) return enrolment_socket_.take(true, into, not_counted);
+    if (requests_.empty()) return false;
     into = std::move(requests_.front());
     requests_.pop_front();
     return true;
   }
 
   bool answer_enrolment(const Received& request, ByteView answer) override {
-    WatchedSocket& socket = request.wants_enrolment ? router_ : enrolment_socket_;
-    return send_message(socket.use(), &request.peer, {to_bytes(answer)});
+    return send_message(router_.use(), &request.peer, {to_bytes(answer)});
   }
 
   Sent deliver(const std::string& peer, const std::vector<Bytes>& frames) override {
@@ -119,10 +107,8 @@ class Coordinator final : public CoordinatorTransport {
 
   std::vector<std::string> publish(const std::vector<Bytes>& frames,
                                    const std::vector<std::string>& peers) override {
-    if (updates_.pending()) count_subscribers();
     SharedMessage message(frames);
-    message.send(updates_.use(), nullptr);
-    std::uint64_t queued = subscribers_;
+    std::uint64_t queued = 0;
     std::vector<std::string> gone;
     for (const std::string& peer : peers) {
       const Sent outcome =
@@ -183,21 +169,16 @@ class Coordinator final : public CoordinatorTransport {
   }
 
  private:
-  /// Closes the sockets for boards, and listens again at the same ports.
+  /// Closes the socket for boards, and listens again at the same port.
   Status restart() {
-    for (WatchedSocket* socket :
-         {&router_, &updates_, &enrolment_socket_, &authenticator_.socket()})
-      socket->close_at_once();
-    subscribers_ = 0;
+    for (WatchedSocket* socket : {&router_, &authenticator_.socket()}) socket->close_at_once();
     full_peers_.clear();
     requests_.clear();
     connections_ = {};
-    // Destroying the context waits until all sockets are closed, so that the ports are free.
+    // Destroying the context waits until all sockets are closed, so that the port is free.
     context_.reset();
     Options same = options_;
-    same.listen = control_.text();
-    same.listen_updates = update_.text();
-    if (same.encryption) same.encryption->listen_enrolment = enrolment_.text();
+    same.listen = address_.text();
     return start(same);
   }
 
@@ -208,42 +189,11 @@ class Coordinator final : public CoordinatorTransport {
     set_common_options(router, options.message_max, options.queue_max, frame_extra_);
     router.set(opt::router_mandatory, true);  // deliver() then reports a disconnected peer
     router.set(opt::router_handover, false);  // a peer cannot take over another's routing id
-    zmq::socket_t updates(*context_, zmq::socket_type::xpub);
-    set_common_options(updates, options.message_max, options.queue_max, frame_extra_);
-    updates.set(opt::maxmsgsize, std::int64_t{kSubscriptionMax});
-    updates.set(opt::xpub_verboser, true);  // reports each subscription, not only the first one
     if (options.encryption) {
-      serve_encrypted(router, options.encryption->keys, kAgentsDomain);
-      serve_encrypted(updates, options.encryption->keys, kFleetDomain);
-      for (zmq::socket_t* socket : {&router, &updates}) socket->set(opt::backlog, kBacklog);
-      zmq::socket_t enrolment(*context_, zmq::socket_type::router);
-      set_common_options(enrolment, kEnrolmentMax, kEnrolmentQueue, frame_extra_);
-      enrolment.set(opt::router_mandatory, true);
-      serve_encrypted(enrolment, options.encryption->keys, kEnrolmentDomain);
-      enrolment_socket_.open(std::move(enrolment), frame_extra_);
+      serve_encrypted(router, options.encryption->keys);
+      router.set(opt::backlog, kBacklog);
     }
     router_.open(std::move(router), frame_extra_);
-    updates_.open(std::move(updates));
-  }
-
-  Status bind_all(const Options& options) {
-    const bool chosen = control_.port == 0;
-    if (auto bound = bind_to(router_.use(), control_, "--listen"); !bound) return bound;
-    auto update = address_beside(options.listen_updates, control_, 1, chosen);
-    if (!update) return update.error();
-    update_ = *update;
-    const bool own = !options.listen_updates.empty();
-    if (auto bound =
-            bind_to(updates_.use(), update_, own ? "listen_updates (configuration)" : "--listen");
-        !bound)
-      return bound;
-    if (!options.encryption) return {};
-    const std::string& given = options.encryption->listen_enrolment;
-    auto enrolment = address_beside(given, control_, 2, chosen);
-    if (!enrolment) return enrolment.error();
-    enrolment_ = *enrolment;
-    return bind_to(enrolment_socket_.use(), enrolment_,
-                   given.empty() ? "--listen" : "listen_enrolment (configuration)");
   }
 
   /// Returns true if the sender may send messages. Otherwise closes its connections.
@@ -259,48 +209,24 @@ class Coordinator final : public CoordinatorTransport {
     if (!may_enrol_ || !may_enrol_(message.key)) return false;
     const bool fits =
         message.frames.size() == 1 && message.frames.front()->bytes().size() <= kEnrolmentMax;
-    message.wants_enrolment = true;
     if (fits && requests_.size() < kWaitingRequests)
       requests_.push_back(std::exchange(message, Received{}));
     return true;
   }
 
-  /// Like admits(), for messages of subscribers. libzmq itself reports lost ones without a key.
-  void check_subscriber(zmq::message_t& said) {
-    const std::string key = key_of(said);
-    if (key.empty()) return;
-    connections_.note(zmq_msg_get(said.handle(), ZMQ_SRCFD), key, "");
-    if (!gate_(key)) connections_.cut_off(key);
-  }
-
-  /// Reads subscriptions: 1 subscribes to everything, 0 unsubscribes. libzmq sends 0 for lost
-  /// subscribers. Other messages are ignored; a flood is read in parts.
-  void count_subscribers() {
-    constexpr int kPerCall = 256;
-    zmq::message_t said;
-    for (int n = 0; n < kPerCall && take_part(updates_.use(), said); ++n) {
-      if (gate_) check_subscriber(said);
-      if (said.size() != 1 || said.more()) continue;
-      const auto what = static_cast<unsigned char>(*said.data<char>());
-      if (what == 1) ++subscribers_;
-      if (what == 0 && subscribers_ > 0) --subscribers_;
-    }
-  }
-
   Options options_;
-  Endpoint control_, update_, enrolment_;
+  Endpoint address_;
   std::string control_path_;
   Gate gate_;  // empty without encryption
   Gate may_enrol_;
-  std::deque<Received> requests_;  // for enrolment, from the port of agents
+  std::deque<Received> requests_;  // for enrolment
   std::size_t frame_extra_ = 0;
   std::optional<zmq::context_t> context_;          // destroyed last; waits for queued messages
   std::optional<zmq::context_t> control_context_;  // separate, so that it outlasts restart()
   Authenticator authenticator_;
   NowAndThen look_anyway_;
   Connections connections_;
-  WatchedSocket router_, updates_, control_socket_, enrolment_socket_;
-  std::uint64_t subscribers_ = 0;
+  WatchedSocket router_, control_socket_;
   std::set<std::string> full_peers_;  // peers with a full queue, until they send a message
   Traffic traffic_;
 };

@@ -1,4 +1,4 @@
-// The client of an enrolment socket. CoordinatorTransport has the server.
+// A board's side of an enrolment. CoordinatorTransport has the server.
 #include <algorithm>
 #include <array>
 #include <chrono>

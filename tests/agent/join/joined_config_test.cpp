@@ -10,7 +10,6 @@ namespace {
 
 JoinToken two_addresses() {
   return {{"tcp://laptop.local:7300", "tcp://[fe80::1]:7300"},
-          7302,
           "rq:rM>}U?@Lns47E1%kR.o@n%FcmmsL/@{H8]yf7",
           Bytes(kSecretBytes)};
 }
@@ -22,13 +21,6 @@ TEST_CASE("the key pair is stored beside its configuration", "[agent][join]") {
   CHECK(key_path_of("agent.toml") == "agent.key");
   CHECK(key_path_of("/etc/signet.d/agent") == "/etc/signet.d/agent.key");
   CHECK(key_path_of("board") == "board.key");
-}
-
-TEST_CASE("a token gives the ports for enrolment at each host of the coordinator",
-          "[agent][join]") {
-  CHECK(hosts_of(two_addresses()) ==
-        std::vector<CoordinatorHost>{{"tcp://laptop.local:7300", "tcp://laptop.local:7302"},
-                                     {"tcp://[fe80::1]:7300", "tcp://[fe80::1]:7302"}});
 }
 
 TEST_CASE("joining keeps the settings of the board and sets those of the coordinator",

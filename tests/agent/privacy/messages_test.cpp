@@ -33,7 +33,6 @@ class Board {
         job_(test::job_of(job_text)),
         privacy_(*BoardPrivacy::open({100, 1e-5, ledger()})) {
     write(rows);
-    fixture.update_port = 0;
     fixture.job_text = canonical_text(job_);
     fixture.step(TimePassed{});
     keep();

@@ -274,7 +274,6 @@ TEST_CASE("an agent of another history takes the snapshot that answers its quest
   OtherSide again(2);
   fixture.join_and_vote(10);
   fixture.beat(12);
-  fixture.give_broadcast_up();
   REQUIRE(fixture.last_sent<CatchUpRequest>() != nullptr);
   CHECK(fixture.last_sent<CatchUpRequest>()->has_replica);
   fixture.snapshot(again, 8);
@@ -293,7 +292,6 @@ TEST_CASE("an agent with a wrong number of the open round does not repeat reques
   SessionFixture fixture;
   fixture.join_and_vote(6);
   fixture.beat(9);  // of before the coordinator lost rounds
-  fixture.give_broadcast_up();
   REQUIRE(fixture.last_sent<CatchUpRequest>() != nullptr);
   const std::size_t before = fixture.votes.size();
   fixture.snapshot(fixture.other, 6);  // "this is where I am"

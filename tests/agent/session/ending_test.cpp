@@ -44,7 +44,6 @@ TEST_CASE("an agent that missed the last updates receives them before its goodby
   fixture.join_and_vote(3);
   fixture.goodbye(GoodbyeReason::Finished, 5);
   CHECK_FALSE(fixture.exit.has_value());
-  fixture.give_broadcast_up();
   REQUIRE(fixture.last_sent<CatchUpRequest>() != nullptr);
   fixture.update(3);
   CHECK_FALSE(fixture.training.has_value());

@@ -69,7 +69,6 @@ TEST_CASE("an agent joins, loads its data, reports this, and trains when the run
   CHECK_FALSE(fixture.training.has_value());
   CHECK(fixture.session().status_line() == "waiting for the run to begin");
   fixture.welcome(0);
-  CHECK(fixture.subscriptions == 1);
   CHECK(fixture.told_normalisations == std::vector<Normalisation>{fixture.normalisation});
   REQUIRE(fixture.training.has_value());
   CHECK(*fixture.training == RoundId{0});
@@ -305,26 +304,12 @@ TEST_CASE("a vote that is too long for a slow link is named as the cause of sile
   CHECK_FALSE(quiet.warned("raise round.silence_s"));
 }
 
-TEST_CASE("updates alone do not show that the coordinator receives messages of this agent",
-          "[agent][session]") {
-  SessionFixture fixture;
-  fixture.join();
-  // Only what is broadcast arrives: the other connection is dead, and so would be every vote.
-  for (std::uint64_t round = 0; round < 10; ++round) {
-    if (fixture.training) fixture.trained();
-    fixture.pass(std::chrono::seconds(1));
-    if (fixture.reconnects == 0) fixture.update(round);
-  }
-  CHECK(fixture.reconnects == 1);
-}
-
-TEST_CASE("requested updates show that the coordinator receives messages of this agent",
-          "[agent][session]") {
+TEST_CASE("updates show that the connection works", "[agent][session]") {
   SessionFixture fixture;
   fixture.join();
   for (std::uint64_t round = 0; round < 30; ++round) {
     fixture.pass(std::chrono::seconds(1));
-    fixture.hear(Update{}, false);
+    fixture.hear(Update{});
   }
   CHECK(fixture.reconnects == 0);
 }

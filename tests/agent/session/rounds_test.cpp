@@ -199,7 +199,6 @@ TEST_CASE("a lost update is requested when a heartbeat reports its round", "[age
   fixture.join_and_vote();
   fixture.beat(1, Activity::Idle, false);
   CHECK(fixture.last_sent<CatchUpRequest>() == nullptr);  // the answer may have overtaken it
-  fixture.give_broadcast_up();
   const auto* request = fixture.last_sent<CatchUpRequest>();
   REQUIRE(request != nullptr);
   CHECK(request->next_round == RoundId{0});
@@ -214,7 +213,6 @@ TEST_CASE("a late vote is answered by catching up", "[agent][session]") {
   SessionFixture fixture;
   fixture.join_and_vote();
   fixture.refuse(RefusalReason::LateVote, 3);
-  fixture.give_broadcast_up();
   REQUIRE(fixture.last_sent<CatchUpRequest>() != nullptr);
   for (const std::uint64_t round : {0U, 1U, 2U}) fixture.update(round);
   CHECK(fixture.round() == 3);
@@ -296,7 +294,6 @@ TEST_CASE("in a run that begins with a given model an agent fetches it before it
   welcome.run = fixture.run;
   welcome.job = fixture.job_text;
   welcome.begun = true;
-  welcome.update_port = 7301;
   welcome.normalisation = fixture.normalisation;
   SECTION("it is another one than that of the seed") {
     welcome.digest = given.digest();

@@ -74,8 +74,7 @@ class SessionFixture {
   Job job = small_job();
   std::string job_text = canonical_text(job);
   Normalisation normalisation{{0.5F}, {2}};
-  std::uint16_t update_port = 7301;  ///< 0: updates use the connection of all other messages
-  std::string told_name;             ///< by the coordinator; "": it has no keys
+  std::string told_name;  ///< by the coordinator; "": it has no keys
 
   Instant now{std::chrono::seconds(50)};
   AgentActions actions;       ///< of the last step or pass
@@ -87,7 +86,7 @@ class SessionFixture {
   std::vector<Normalisation> told_normalisations;
   std::vector<std::string> loaded_as;  ///< the names that data were loaded for
   std::optional<Exit> exit;
-  std::size_t reconnects = 0, loads = 0, subscriptions = 0;
+  std::size_t reconnects = 0, loads = 0;
   std::optional<RoundId> training;
   double holdout = 0;                     ///< share that the coordinator tells
   bool adapt = false;                     ///< training.adapt, as the coordinator tells it
@@ -103,17 +102,13 @@ class SessionFixture {
     sent_at.clear();
     step_more(event);
   }
-  /// Updates are broadcast unless they were asked for.
   void hear(const Message& message) {
-    hear(message, update_port != 0 && std::holds_alternative<Update>(message));
-  }
-  void hear(const Message& message, bool broadcast) {
     // Through the wire, so that views are what they are in the daemon: gone after the step.
     const auto frames = encode(message);
     const std::vector<ByteView> views(frames.begin(), frames.end());
     auto decoded = decode(views);
     REQUIRE(decoded);
-    step(Arrived{std::move(*decoded), broadcast});
+    step(Arrived{std::move(*decoded)});
   }
 
   /// Lets time pass as the daemon does: a TimePassed at every deadline.
@@ -144,7 +139,6 @@ class SessionFixture {
     message.begun = begun;
     if (begun) {
       message.round = RoundId{round};
-      message.update_port = update_port;
       message.normalisation = normalisation;
     }
     hear(message);
@@ -167,8 +161,6 @@ class SessionFixture {
   void beat(std::uint64_t round, Activity activity = Activity::Idle, bool vote_received = true) {
     hear(Heartbeat{run, RoundId{round}, activity, vote_received});
   }
-  /// Longer than an update of this small model may take on the slowest of links.
-  void give_broadcast_up() { pass(std::chrono::milliseconds(400)); }
   void goodbye(GoodbyeReason reason, std::uint64_t round) {
     hear(Goodbye{run, reason, "bye", RoundId{round}, other.at(round).digest(), 0, 0});
   }
@@ -273,10 +265,6 @@ class SessionFixture {
     sent_at.push_back(now);
   }
   void look_at(const Reconnect&) { ++reconnects; }
-  void look_at(const Subscribe& action) {
-    ++subscriptions;
-    CHECK(action.port == update_port);
-  }
   void look_at(const LoadData& action) {
     REQUIRE_FALSE(training.has_value());
     loaded_as.push_back(action.name);

@@ -11,8 +11,7 @@ namespace signet::sync_states_test {
 using enum SyncState;
 using test::SessionFixture;
 
-constexpr std::array kStates{NoReplica,      InStep, AwaitsUpdate,
-                             FetchesUpdates, Wrong,  FetchesSnapshot};
+constexpr std::array kStates{NoReplica, InStep, Behind, FetchesUpdates, Wrong, FetchesSnapshot};
 
 /// Afterwards, a replica is in round 2.
 void enter(SessionFixture& f, SyncState state) {
@@ -22,8 +21,10 @@ void enter(SessionFixture& f, SyncState state) {
       f.welcome(0, false);
       return f.load();
     case InStep: return f.join_and_vote(2);
-    case AwaitsUpdate: enter(f, InStep); return f.beat(3);
-    case FetchesUpdates: enter(f, AwaitsUpdate); return f.give_broadcast_up();
+    case Behind:  // after the coordinator has left
+      enter(f, FetchesUpdates);
+      return f.goodbye(GoodbyeReason::Stopped, 3);
+    case FetchesUpdates: enter(f, InStep); return f.beat(3);
     case Wrong:  // during a gradient
       f.join_and_vote(1);
       f.update(1);
@@ -38,7 +39,7 @@ struct Effect {
   std::size_t requests = 0;
 };
 constexpr std::optional<Effect> kNone;
-constexpr Effect kSteps{InStep, 3}, kAwaits{AwaitsUpdate};
+constexpr Effect kSteps{InStep, 3}, kBehind{Behind};
 constexpr Effect kAsksForUpdates{FetchesUpdates, 2, 1}, kAsksForSnapshot{FetchesSnapshot, 2, 1};
 // The next repetition of the open request asks for the snapshot.
 constexpr Effect kNeedsSnapshot{FetchesSnapshot};
@@ -81,10 +82,10 @@ std::vector<Row> rows() {
        [](SessionFixture& f) { f.update_of(f.other, 2, 1); },
        {kNone, kAsksForSnapshot, kAsksForSnapshot, kNeedsSnapshot, kNone, kNone}},
       {"a snapshot", snapshot, {kNone, kNone, kNone, kSteps, kNone, kSteps}},
-      {"a heartbeat of a later round", later_beat, {kNone, kAwaits, kNone, kNone, kNone, kNone}},
+      {"a heartbeat of a later round", later_beat, {kNone, kBehind, kNone, kNone, kNone, kNone}},
       {"the refusal of a late vote",
        [](SessionFixture& f) { f.refuse(RefusalReason::LateVote, 3); },
-       {kNone, kAwaits, kNone, kNone, kNone, kNone}},
+       {kNone, kBehind, kNone, kNone, kNone, kNone}},
       {"the refusal of a wrong digest",
        [](SessionFixture& f) { f.refuse(RefusalReason::WrongDigest, 2); },
        {kNone, kAsksForSnapshot, kAsksForSnapshot, kNeedsSnapshot, kNone, kNone}},
@@ -93,15 +94,15 @@ std::vector<Row> rows() {
        {Effect{FetchesUpdates, 0, 1}, kNone, kAsksForUpdates, kNone, kNone, kNone}},
       {"the end of the run",
        [](SessionFixture& f) { f.goodbye(GoodbyeReason::Finished, 3); },
-       {kNone, kAwaits, kNone, kNone, kNone, kNone}},
+       {kNone, kBehind, kNone, kNone, kNone, kNone}},
       {"the goodbye of a stopped coordinator",
        [](SessionFixture& f) { f.goodbye(GoodbyeReason::Stopped, 3); },
-       {kNone, kNone, kNone, kAwaits, kNone, Effect{Wrong}}},
+       {kNone, kNone, kNone, kBehind, kNone, Effect{Wrong}}},
 
       // These must not arrive:
       {"an update of the wrong size",
        update_of_wrong_size,
-       {kNone, kAwaits, kNone, kNone, kNone, kNone}},
+       {kNone, kBehind, kNone, kNone, kNone, kNone}},
       {"a damaged snapshot",
        [](SessionFixture& f) { f.snapshot(f.other, 3, 1); },
        {kNone, kNone, kNone, kAsksForUpdates, kNone, kAsksForSnapshot}},

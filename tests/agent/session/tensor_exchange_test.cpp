@@ -22,7 +22,6 @@ class ExchangingSession : public test::SessionFixture {
     begun.job = job_text;
     begun.holdout = holdout;
     begun.begun = true;
-    begun.update_port = update_port;
     begun.tensors = std::move(start);
     hear(begun);
     trained();

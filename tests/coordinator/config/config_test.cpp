@@ -49,16 +49,15 @@ using coordinator_config_test::options_of;
 TEST_CASE("every key of the coordinator's configuration reaches its field",
           "[coordinator][config]") {
   const auto config = parse_coordinator_config(
-      "listen = \"tcp://*:0\"\nlisten_updates = \"tcp://*:7\"\nstate = \"s\"\n"
+      "listen = \"tcp://*:0\"\nstate = \"s\"\n"
       "export = \"m.safetensors\"\ncontrol = \"c\"\nencryption = \"on\"\n"
-      "listen_enrolment = \"tcp://*:8\"\nfleet = \"f\"\npage = \"http://*:1\"\n[data]\npath = "
+      "fleet = \"f\"\npage = \"http://*:1\"\n[data]\npath = "
       "\"/d\"\n[log]\nlevel = "
       "\"debug\"\n",
       "c.toml");
   REQUIRE(config);
-  CoordinatorConfig expected{"tcp://*:0", "tcp://*:7", "s",     "m.safetensors",
-                             "c",         "/d",        "debug", config::EncryptionMode::On,
-                             "tcp://*:8", "f"};
+  CoordinatorConfig expected{
+      "tcp://*:0", "s", "m.safetensors", "c", "/d", "debug", config::EncryptionMode::On, "f"};
   expected.page = "http://*:1";
   CHECK(*config == expected);
   const auto empty = parse_coordinator_config("", "c.toml");
@@ -68,25 +67,23 @@ TEST_CASE("every key of the coordinator's configuration reaches its field",
 
 TEST_CASE("a coordinator encrypts wherever others than its own machine can connect",
           "[coordinator][config]") {
-  const auto encrypted = [](const std::string& listen, const std::string& updates = "",
+  const auto encrypted = [](const std::string& listen,
                             config::EncryptionMode mode = config::EncryptionMode::Auto) {
     CoordinatorConfig config;
     config.listen = listen;
-    config.listen_updates = updates;
     config.encryption = mode;
     return encrypts(config);
   };
   for (const char* own :
        {"tcp://127.0.0.1:7300", "tcp://127.1.2.3:0", "tcp://localhost:1", "tcp://[::1]:7300"}) {
     CHECK_FALSE(encrypted(own));
-    CHECK(encrypted(own, "", config::EncryptionMode::On));
-    CHECK(encrypted(own, "tcp://0.0.0.0:7301"));
+    CHECK(encrypted(own, config::EncryptionMode::On));
   }
   for (const char* open :
        {"tcp://0.0.0.0:7300", "tcp://*:7300", "tcp://[::]:7300", "tcp://192.168.1.10:7300",
         "tcp://eth0:7300", "tcp://127.example:7300", "tcp://localhost.example:7300"}) {
     CHECK(encrypted(open));
-    CHECK_FALSE(encrypted(open, "", config::EncryptionMode::Off));
+    CHECK_FALSE(encrypted(open, config::EncryptionMode::Off));
   }
 }
 
@@ -104,12 +101,12 @@ TEST_CASE("by default the fleet file is beside the state file, and its key besid
 
 TEST_CASE("all errors in a coordinator's configuration are reported", "[coordinator][config]") {
   const auto config = parse_coordinator_config(
-      "listen = \"7300\"\nlisten_update = \"\"\nexport = \"model.pt\"\n", "c.toml");
+      "listen = \"7300\"\nlistem = \"\"\nexport = \"model.pt\"\n", "c.toml");
   REQUIRE_FALSE(config);
   CHECK(config.error().kind == ErrorKind::Malformed);
   CHECK(config.error().message ==
         "c.toml:1: listen: is '7300'; allowed: tcp://HOST:PORT, such as tcp://0.0.0.0:7300\n"
-        "c.toml:2: listen_update: unknown key; did you mean listen_updates?\n"
+        "c.toml:2: listem: unknown key; did you mean listen?\n"
         "c.toml:3: export: is 'model.pt'; allowed: \"\" or a path of at most 4000 bytes that ends "
         "in .safetensors or .onnx");
 }
@@ -266,39 +263,47 @@ TEST_CASE("the coordinator's command line goes before its file and the file befo
   options.data_path = "/line";
   const auto merged = merge_coordinator_config(file, options);
   REQUIRE(merged);
-  CHECK(*merged == CoordinatorConfig{"tcp://*:2", "", "file.signet", "", "", "/line", "debug"});
+  CHECK(*merged == CoordinatorConfig{"tcp://*:2", "file.signet", "", "", "/line", "debug"});
   const auto untouched = merge_coordinator_config(file, {});
   REQUIRE(untouched);
   CHECK(*untouched == file);
 }
 
-TEST_CASE("addresses that cannot go together are refused", "[coordinator][options]") {
-  CoordinatorConfig file;
-  file.listen_updates = file.listen;
-  const auto same = merge_coordinator_config(file, {});
-  REQUIRE_FALSE(same);
-  CHECK(same.error().kind == ErrorKind::Mismatch);
-  CHECK(same.error().message ==
-        "listen_updates: is tcp://127.0.0.1:7300, the same as listen; choose another port");
-  for (const char* listen : {"tcp://127.0.0.1:7300", "tcp://0.0.0.0:7300"}) {
-    CoordinatorConfig apart;
-    apart.listen = listen;
-    apart.listen_enrolment = "tcp://192.0.2.1:7302";
-    const auto elsewhere = merge_coordinator_config(apart, {});
-    REQUIRE_FALSE(elsewhere);
-    CHECK(test::words_missing(elsewhere.error().message,
-                              {"listen_enrolment: has the host 192.0.2.1",
-                               "use the same host as listen, or *"}) == "");
-    for (const char* fits : {"tcp://*:7302", "tcp://0.0.0.0:7302", "tcp://[::]:7302"}) {
-      apart.listen_enrolment = fits;
-      CHECK(merge_coordinator_config(apart, {}));
-    }
-  }
+TEST_CASE("the keys of the ports that 0.11 had are ignored with a warning",
+          "[coordinator][config]") {
+  std::vector<std::string> warnings;
+  const auto config = parse_coordinator_config(
+      "listen_updates = \"\"\nstate = \"s\"\nlisten_enrolment = \"tcp://*:7\"\n", "c.toml",
+      &warnings);
+  REQUIRE(config);
+  CHECK(config->state == "s");
+  CHECK_FALSE(encrypts(*config));
+  const std::string advice =
+      ": is no longer used, because boards need only the port of `listen`; delete this line";
+  CHECK(warnings == std::vector<std::string>{"c.toml:1: listen_updates" + advice,
+                                             "c.toml:3: listen_enrolment" + advice});
+}
+
+TEST_CASE("a coordinator that encrypted because of listen_updates still does",
+          "[coordinator][config]") {
+  const auto encrypted = [](const std::string& text) {
+    std::vector<std::string> warnings;
+    const auto config = parse_coordinator_config(text, "c.toml", &warnings);
+    REQUIRE((config && warnings.size() == 1));
+    CHECK(warnings[0].ends_with("set encryption = \"on\" to keep the encryption") ==
+          encrypts(*config));
+    return encrypts(*config);
+  };
+  CHECK(encrypted("listen_updates = \"tcp://*:7\"\n"));
+  CHECK_FALSE(encrypted("listen_updates = \"tcp://127.0.0.1:7\"\n"));
+  CHECK_FALSE(encrypted("listen_updates = \"tcp://*:7\"\nencryption = \"off\"\n"));
+}
+
+TEST_CASE("an option may give any port to listen on, but no invalid address",
+          "[coordinator][options]") {
   CoordinatorOptions options;
   options.listen = "tcp://*:65535";
-  const auto last = merge_coordinator_config({}, options);
-  REQUIRE_FALSE(last);
-  CHECK(last.error().message.rfind("listen: port 65535", 0) == 0);
+  CHECK(merge_coordinator_config({}, options));
   options.listen = "tcp//:1";
   const auto wrong = merge_coordinator_config({}, options);
   REQUIRE_FALSE(wrong);

@@ -139,15 +139,12 @@ TEST_CASE("several remarks are in one line, the most serious first", "[coordinat
         "was inverted, because it disagrees with the other boards on most signs; always late");
 }
 
-TEST_CASE("an agent without updates by broadcast, or with a shared key, is remarked on",
+TEST_CASE("an agent that misses updates, or with a shared key, is remarked on",
           "[coordinator][control]") {
   Conduct conduct = good();
-  conduct.update_port = 7301;
   conduct.fetched = kFetchedInARow - 1;
   CHECK(remark_on(conduct) == "");
   conduct.fetched = kFetchedInARow;
-  CHECK(remark_on(conduct) == "does not receive published updates: open port 7301");
-  conduct.update_port = 0;
   CHECK(remark_on(conduct) == "its connection is too slow for the rounds: it misses updates");
   conduct.shares_name = true;
   CHECK(remark_on(conduct) ==

@@ -37,8 +37,9 @@ struct Bench {
                                   [this] { return unix_time; }},
                                  now));
 
-  std::optional<EnrolAnswer> ask(const std::string& key, const EnrolRequest& request) {
-    const auto reply = registrar->answer(now, key, encode(request));
+  std::optional<EnrolAnswer> ask(const std::string& key, EnrolRequest request) {
+    request.key = key;
+    const auto reply = registrar->answer(now, encode(request));
     if (!reply) return std::nullopt;
     const auto answer = decode_enrol_answer(reply->frame);
     REQUIRE(answer);
@@ -46,37 +47,32 @@ struct Bench {
   }
 };
 
-TEST_CASE("a token holds the addresses, the port and the server's key",
-          "[coordinator][enrolment]") {
+TEST_CASE("a token holds the addresses and the server's key", "[coordinator][enrolment]") {
   Bench fixture;
-  const auto made = fixture.registrar->make_token("", {"tcp://laptop:7300"}, 7302);
+  const auto made = fixture.registrar->make_token("", {"tcp://laptop:7300"});
   REQUIRE(made);
   const auto token = parse_token(made->text);
   REQUIRE(token);
-  CHECK(*token == JoinToken{{"tcp://laptop:7300"}, 7302, kServerKey, secret_of('a')});
+  CHECK(*token == JoinToken{{"tcp://laptop:7300"}, kServerKey, secret_of('a')});
   CHECK(made->number == 1);
-  CHECK(fixture.registrar->make_token("", {"tcp://laptop:7300"}, 7302)->number == 2);
+  CHECK(fixture.registrar->make_token("", {"tcp://laptop:7300"})->number == 2);
 }
 
-TEST_CASE("a board with a token is enrolled over the port of agents, with its own key",
-          "[coordinator][enrolment]") {
+TEST_CASE("a board with a token is enrolled with its own key", "[coordinator][enrolment]") {
   Bench bench;
-  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}, 7302));
+  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}));
   const std::string token_key = join_key_of(hash_secret(secret_of('a'))).public_key;
   const Enrolment& fleet = bench.registrar->fleet();
   CHECK(fleet.may_enrol(token_key));
   CHECK(fleet.name_of(token_key) == nullptr);
   CHECK_FALSE(fleet.may_enrol(join_key_of(hash_secret(secret_of('b'))).public_key));
-  EnrolRequest request = request_with('a', "ada");
+  const EnrolRequest request = request_with('a', "ada");
   // The key of the token, and invalid keys, are not enrolled.
-  for (const std::string& bad : {std::string(), token_key, std::string("no key")}) {
-    request.key = bad;
-    CHECK_FALSE(bench.ask(token_key, request));
-  }
+  for (const std::string& bad : {std::string(), token_key, std::string("no key")})
+    CHECK_FALSE(bench.ask(bad, request));
   CHECK(fleet.names().empty());
-  request.key = key_of("ada");
   for (int again = 0; again < 2; ++again) {
-    const auto answer = bench.ask(token_key, request);
+    const auto answer = bench.ask(key_of("ada"), request);
     REQUIRE(answer);
     CHECK(answer->verdict == EnrolVerdict::Enrolled);
     CHECK(answer->name == "ada");
@@ -84,13 +80,12 @@ TEST_CASE("a board with a token is enrolled over the port of agents, with its ow
   REQUIRE(fleet.name_of(key_of("ada")) != nullptr);
   CHECK(fleet.name_of(token_key) == nullptr);
   // Another board with the same token is refused.
-  request.key = key_of("eve");
-  CHECK(bench.ask(token_key, request)->verdict == EnrolVerdict::BadToken);
+  CHECK(bench.ask(key_of("eve"), request)->verdict == EnrolVerdict::BadToken);
 }
 
 TEST_CASE("a withdrawn token cannot connect to the port of agents", "[coordinator][enrolment]") {
   Bench bench;
-  const auto made = bench.registrar->make_token("", {"tcp://laptop:7300"}, 7302);
+  const auto made = bench.registrar->make_token("", {"tcp://laptop:7300"});
   REQUIRE(made);
   const std::string token_key = join_key_of(hash_secret(secret_of('a'))).public_key;
   REQUIRE(bench.registrar->fleet().may_enrol(token_key));
@@ -119,7 +114,7 @@ TEST_CASE("after a restart, open and recently used tokens can request enrolment"
 
 TEST_CASE("a board is saved before it receives the answer", "[coordinator][enrolment]") {
   Bench fixture;
-  REQUIRE(fixture.registrar->make_token("", {"tcp://laptop:7300"}, 7302));
+  REQUIRE(fixture.registrar->make_token("", {"tcp://laptop:7300"}));
   REQUIRE(fixture.store.saved.size() == 1);
   fixture.store.full = true;
   const auto refused = fixture.ask(key_of("ada"), request_with('a', "ada"));
@@ -134,13 +129,12 @@ TEST_CASE("a board is saved before it receives the answer", "[coordinator][enrol
 
 TEST_CASE("an order that cannot be saved changes nothing", "[coordinator][enrolment]") {
   Bench fixture;
-  REQUIRE(fixture.registrar->make_token("", {"tcp://laptop:7300"}, 7302));
+  REQUIRE(fixture.registrar->make_token("", {"tcp://laptop:7300"}));
   fixture.ask(key_of("ada"), request_with('a', "ada"));
   fixture.store.full = true;
   CHECK(fixture.registrar->revoke("ada").error().kind == ErrorKind::Full);
   CHECK(fixture.registrar->rename("ada", "bob").error().kind == ErrorKind::Full);
-  CHECK(fixture.registrar->make_token("", {"tcp://laptop:7300"}, 7302).error().kind ==
-        ErrorKind::Full);
+  CHECK(fixture.registrar->make_token("", {"tcp://laptop:7300"}).error().kind == ErrorKind::Full);
   CHECK(*fixture.registrar->fleet().name_of(key_of("ada")) == "ada");
   fixture.store.full = false;
   CHECK(*fixture.registrar->revoke("ada") == key_of("ada"));
@@ -150,7 +144,7 @@ TEST_CASE("an order that cannot be saved changes nothing", "[coordinator][enrolm
 TEST_CASE("500 boards with one token are enrolled in five seconds, beside a flood without one",
           "[coordinator][enrolment]") {
   Bench bench;
-  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}, 7302, TokenLimits{500}));
+  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}, TokenLimits{500}));
   std::vector<int> waiting(500);
   std::iota(waiting.begin(), waiting.end(), 0);
   for (int second = 0; second < 5; ++second) {
@@ -167,12 +161,13 @@ TEST_CASE("500 boards with one token are enrolled in five seconds, beside a floo
 TEST_CASE("all boards with an expired token get the reason, and few are logged",
           "[coordinator][enrolment]") {
   Bench bench;
-  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}, 7302, TokenLimits{500, 0, 1001}));
+  REQUIRE(bench.registrar->make_token("", {"tcp://laptop:7300"}, TokenLimits{500, 0, 1001}));
   ++bench.unix_time;
   int logged = 0;
   for (int board = 0; board < 100; ++board) {
-    const auto reply = bench.registrar->answer(bench.now, key_of(std::to_string(board)),
-                                               encode(request_with('a')));
+    EnrolRequest request = request_with('a');
+    request.key = key_of(std::to_string(board));
+    const auto reply = bench.registrar->answer(bench.now, encode(request));
     REQUIRE(reply);
     CHECK(decode_enrol_answer(reply->frame)->text.find("token 1 has expired") == 0);
     logged += reply->note.empty() ? 0 : 1;
@@ -198,7 +193,7 @@ TEST_CASE("bytes that are no request get no answer", "[coordinator][enrolment]")
   for (int i = 0; i < 15; ++i) {
     Bytes noise(rng.below(500));
     for (auto& byte : noise) byte = static_cast<std::byte>(rng.below(256));
-    CHECK_FALSE(fixture.registrar->answer(fixture.now, key_of("x"), noise));
+    CHECK_FALSE(fixture.registrar->answer(fixture.now, noise));
   }
   CHECK_FALSE(fixture.registrar->answer(fixture.now, key_of("x"), encode(EnrolAnswer{})));
 }

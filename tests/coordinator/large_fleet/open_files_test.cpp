@@ -56,7 +56,7 @@ TEST_CASE("boards beyond the limit of open files leave descriptors free", "[coor
     REQUIRE(clients.back() >= kLimit);
   }
   const Limit limit(kLimit);
-  const auto transport = CoordinatorTransport::open({"tcp://127.0.0.1:0", "", 1024});
+  const auto transport = CoordinatorTransport::open({"tcp://127.0.0.1:0", 1024});
   REQUIRE(transport);
   const std::uint16_t port = parse_endpoint((*transport)->agent_endpoint())->port;
   const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};

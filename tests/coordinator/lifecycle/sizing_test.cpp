@@ -86,6 +86,29 @@ TEST_CASE("boards wait without a run until they are gone or silent", "[coordinat
   CHECK(fleet.connected().empty());
 }
 
+TEST_CASE("an idle coordinator refuses an older agent, and offers it no models",
+          "[coordinator][lifecycle]") {
+  Fleet fleet;
+  Hello hello;
+  hello.software = "signet 0.10.1655";
+  hello.takes_models = true;
+  hello.job_version = 8;
+  fleet.step(PeerMessage{"1", hello, "attic"});
+  REQUIRE(fleet.sent.size() == 1);
+  const auto& refusal = std::get<Refuse>(fleet.sent[0].second);
+  CHECK((refusal.reason == RefusalReason::Protocol && refusal.serving));
+  CHECK(refusal.text ==
+        "agent 'attic' runs signet 0.10.1655; this coordinator needs 0.11 or later; upgrade that "
+        "agent");
+  CHECK(fleet.log == refusal.text + "\n");
+  CHECK_FALSE(fleet.connections.find("attic")->takes_offers);
+
+  hello.job_version = 9;
+  fleet.step(PeerMessage{"2", hello, "attic"});
+  CHECK(fleet.refusal() == RefusalReason::NotBegun);
+  CHECK(fleet.connections.find("attic")->takes_offers);
+}
+
 TEST_CASE("the heartbeats of an idle board keep it connected, and get no answer",
           "[coordinator][lifecycle]") {
   const Heartbeat idle{{}, {}, Activity::Waiting};
@@ -314,7 +337,7 @@ TEST_CASE("Sizing refuses older agents, taken names, strangers and oversized ans
   fleet.start();
   fleet.hello("old", {}, 0);
   CHECK(fleet.refusal() == RefusalReason::Protocol);
-  CHECK(fleet.logged("the job has no model.input, which the version of agent 'old' does not know"));
+  CHECK(fleet.logged("agent 'old' runs an unknown release; this coordinator needs 0.11 or later"));
   fleet.hello("ada", DataSizes{{3}, {"off", "on"}});
   fleet.hello("ada", DataSizes{{3}, {"off", "on"}}, kJobVersion, "another board");
   CHECK(fleet.refusal() == RefusalReason::NameTaken);

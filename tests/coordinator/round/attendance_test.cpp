@@ -114,7 +114,7 @@ TEST_CASE("a run without saved counts begins to count, and lost rounds do not co
 TEST_CASE("damaged counts of votes are refused", "[coordinator][round]") {
   RunState state = test::restarted_state(5, {"ada"});
   state.vote_counts = Bytes(25);
-  const auto machine = RoundMachine::create(job_of(kRounds), "", std::move(state), 0, {});
+  const auto machine = RoundMachine::create(job_of(kRounds), "", std::move(state), {});
   REQUIRE_FALSE(machine);
   CHECK(machine.error().message.starts_with("the counts of votes in the state file"));
 }

@@ -209,11 +209,4 @@ TEST_CASE("a round without a step leaves the feedback as it is", "[coordinator][
   CHECK(fixture.saved.back()->signs == other.saved.back()->signs);
 }
 
-TEST_CASE("agents of signet 0.1.0 can read the job of a run with feedback",
-          "[coordinator][round][feedback]") {
-  const std::string text = text_for_agents(feedback_job());
-  CHECK(text.find("vote.feedback") == std::string::npos);
-  CHECK(text.find("training.error_feedback = 0\n") != std::string::npos);
-}
-
 }  // namespace signet

@@ -265,24 +265,13 @@ TEST_CASE("the results of adapted copies stand beside those of the final model",
   CHECK(run.member("ada").judged->adapted.accuracy == Approx(0.9));
 }
 
-TEST_CASE("agents that cannot adapt take part, and are named once", "[coordinator][round]") {
+TEST_CASE("the welcome tells agents to adapt, and their job does not", "[coordinator][round]") {
   Job job = holdout_job();
   const std::string plain = text_for_agents(job);
   job.training.adapt = true;
   CHECK(text_for_agents(job) == plain);
   HoldoutRun run(job);
-  std::string notes;
-  for (const std::string name : {"ada", "bob", "eve"}) {
-    Hello hello = run.hello_of(name, true);
-    hello.job_version = name == "ada" ? kJobVersion : 3;
-    run.tell(HoldoutRun::peer_of(name), hello);
-    for (const auto& action : run.actions)
-      if (const auto* note = std::get_if<Note>(&action))
-        if (note->text.find("training.adapt") != std::string::npos) notes += note->text;
-  }
-  CHECK(notes ==
-        "agent bob is too old for training.adapt, so it will not adapt the shared model; upgrade "
-        "the agent (only the first such agent is logged)");
+  run.join_all({"ada", "bob", "eve"});
   CHECK(run.last_to<Welcome>("eve")->begun);
   CHECK(run.last_to<Welcome>("eve")->adapt);
 }

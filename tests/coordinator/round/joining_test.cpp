@@ -56,33 +56,44 @@ TEST_CASE("a run begins when enough agents have their data ready, and not earlie
   for (const char* peer : {"1", "2"}) {
     REQUIRE(fixture.last<Welcome>(peer) != nullptr);
     CHECK(fixture.last<Welcome>(peer)->begun);
-    CHECK(fixture.last<Welcome>(peer)->update_port == test::kRoundPort);
     CHECK(fixture.last<Welcome>(peer)->normalisation == told);
   }
   CHECK(fixture.member("ada").id != fixture.member("bob").id);
 }
 
-TEST_CASE("an agent of another protocol is refused with both versions named",
+TEST_CASE("an agent of the last release is welcome, and one of an earlier release is refused",
           "[coordinator][round]") {
   RoundFixture fixture;
-  for (const auto& [low, high] :
-       {std::pair<std::uint16_t, std::uint16_t>{kProtocol + 1, kProtocol + 3},
-        std::pair<std::uint16_t, std::uint16_t>{0, kProtocolOldest - 1}}) {
-    Hello hello = RoundFixture::hello_of("ada", false);
-    hello.protocol_min = low;
-    hello.protocol_max = high;
-    fixture.tell("1", hello);
-    const auto* refusal = fixture.last<Refuse>("1");
-    REQUIRE(refusal != nullptr);
-    CHECK(refusal->reason == RefusalReason::Protocol);
-    const auto range = [](int from, int to) {
-      return std::to_string(from) + " to " + std::to_string(to);
-    };
-    CHECK(refusal->text.find("coordinator speaks protocol " + range(kProtocolOldest, kProtocol)) !=
-          std::string::npos);
-    CHECK(refusal->text.find("'ada' speaks " + range(low, high)) != std::string::npos);
-    CHECK(fixture.machine().roster().members().empty());
-  }
+  Hello hello = RoundFixture::hello_of("ada", false);
+  hello.software = "signet 0.10.1655";
+  hello.job_version = 8;
+  fixture.tell("1", hello);
+  const auto* refusal = fixture.last<Refuse>("1");
+  REQUIRE(refusal != nullptr);
+  CHECK(refusal->reason == RefusalReason::Protocol);
+  CHECK(refusal->text ==
+        "agent 'ada' runs signet 0.10.1655; this coordinator needs 0.11 or later; upgrade that "
+        "agent");
+  CHECK(fixture.warned(refusal->text));
+  CHECK(fixture.machine().roster().members().empty());
+  hello.job_version = 9;
+  fixture.tell("1", hello);
+  CHECK(fixture.last<Welcome>("1") != nullptr);
+}
+
+TEST_CASE("an agent that no longer speaks this protocol is refused", "[coordinator][round]") {
+  RoundFixture fixture;
+  Hello hello = RoundFixture::hello_of("ada", false);
+  hello.software = "signet 2.0";
+  hello.protocol_min = hello.protocol_max = kProtocol + 1;
+  fixture.tell("1", hello);
+  const auto* refusal = fixture.last<Refuse>("1");
+  REQUIRE(refusal != nullptr);
+  CHECK(refusal->reason == RefusalReason::Protocol);
+  CHECK(refusal->text ==
+        "agent 'ada' runs signet 2.0, which is too new for this coordinator; upgrade the "
+        "coordinator");
+  CHECK(fixture.machine().roster().members().empty());
   // One that is newer and still knows this version is welcome.
   Hello newer = RoundFixture::hello_of("ada", false);
   newer.protocol_max = kProtocol + 1;
@@ -224,46 +235,12 @@ TEST_CASE("an agent whose data are far larger than the others' is named before t
   }
 }
 
-TEST_CASE("an agent that does not know a setting of the job is refused with its name",
-          "[coordinator][round]") {
-  Job job = test::round_job();
-  job.training.balance_classes = true;
-  RoundFixture fixture(job);
-  Hello hello = RoundFixture::hello_of("ada", false);
-  fixture.tell("old", hello);
-  CHECK(fixture.warned("training.balance_classes, which the version of agent 'ada' does not know"));
-  CHECK(std::get<Refuse>(fixture.sent.at(0).message).reason == RefusalReason::Protocol);
-  hello.job_version = kJobVersion;
-  fixture.tell("new", hello);
-  CHECK(std::holds_alternative<Welcome>(fixture.sent.at(0).message));
-}
-
-TEST_CASE("an agent that does not know rotated votes is told to update", "[coordinator][round]") {
-  Job job = test::round_job();
-  job.feedback = FeedbackKind::Rotated;
-  job.model.outputs = job.model.layers.emplace_back().units = 2;
-  RoundFixture fixture(job);
-  Hello hello = RoundFixture::hello_of("ada", false);
-  hello.job_version = 8;
-  fixture.tell("old", hello);
-  CHECK(fixture.warned(
-      "vote.feedback = \"rotated\", which the version of agent 'ada' does not know"));
-  CHECK(std::get<Refuse>(fixture.sent.at(0).message).reason == RefusalReason::Protocol);
-  hello.job_version = 9;
-  fixture.tell("new", hello);
-  CHECK(std::holds_alternative<Welcome>(fixture.sent.at(0).message));
-}
-
 TEST_CASE("boards that normalise by their own figures are not asked for them",
           "[coordinator][round]") {
   Job job = test::round_job();
   job.normalise = Normalise::Board;
   RoundFixture fixture(job);
-  Hello hello = RoundFixture::hello_of("ada", false);
-  fixture.tell("old", hello);
-  CHECK(fixture.warned("data.normalise = \"board\", which the version of agent 'ada'"));
-  hello.job_version = kJobVersion;
-  fixture.tell("new", hello);
+  fixture.tell("1", RoundFixture::hello_of("ada", false));
   CHECK(std::get<Welcome>(fixture.sent.at(0).message).omit_moments);
 }
 

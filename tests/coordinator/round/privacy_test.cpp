@@ -19,10 +19,9 @@ stop.rounds = 100
   return *job;
 }
 
-void join(RoundFixture& fleet, const std::string& name, std::uint16_t version = kJobVersion) {
+void join(RoundFixture& fleet, const std::string& name) {
   Hello hello = RoundFixture::hello_of(name, false);
-  hello.job_version = version;
-  hello.ready = hello.carries = true;
+  hello.ready = true;
   fleet.tell(RoundFixture::peer_of(name), hello);
 }
 
@@ -33,10 +32,8 @@ void answer(RoundFixture& fleet, const std::string& name, Abstention abstention)
   fleet.tell(RoundFixture::peer_of(name), none);
 }
 
-TEST_CASE("a private run begins without summaries, and refuses older agents", "[round]") {
+TEST_CASE("a private run begins without summaries", "[round]") {
   RoundFixture fleet(private_job());
-  join(fleet, "old", 2);
-  CHECK(fleet.last_to<Refuse>("old")->text.find("privacy.epsilon") != std::string::npos);
   join(fleet, "ada");
   join(fleet, "bob");
   CHECK(fleet.last_to<Welcome>("bob")->normalisation.mean == std::vector<float>{6, 0});

@@ -165,7 +165,7 @@ TEST_CASE("a saved controller that does not fit the job is an error and no crash
   job.rate = RateSpec{};
   RunState state = restarted_state(5, {});
   state.controller = Bytes(3);
-  auto machine = RoundMachine::create(job, "job text", state, 1, Instant{});
+  auto machine = RoundMachine::create(job, "job text", state, Instant{});
   REQUIRE_FALSE(machine);
   CHECK(machine.error().kind == ErrorKind::Corrupt);
 }

@@ -16,7 +16,6 @@ namespace signet::test {
 /// Not a multiple of 8 or 64: the last byte and the last word are not full.
 inline constexpr std::size_t kRoundDimension = 70;
 inline constexpr RunId kRoundRun{0x5167'6e65'7421};
-inline constexpr std::uint16_t kRoundPort = 7301;
 
 /// Ties are held, so that sign(sum of signs) of the paper is what is published, without coins.
 inline Job round_job(std::size_t agents = 3) {
@@ -75,7 +74,7 @@ class RoundFixture {
  public:
   explicit RoundFixture(Job job = round_job(), RunState state = round_state())
       : job_(std::move(job)), saved_next_(state.next_round) {
-    auto created = RoundMachine::create(job_, "job text", std::move(state), kRoundPort, now);
+    auto created = RoundMachine::create(job_, "job text", std::move(state), now);
     REQUIRE(created);
     machine_ = std::move(*created);
   }

@@ -23,13 +23,8 @@ class MergingRun : public test::RoundFixture {
   explicit MergingRun(std::uint64_t rounds = 10, RunState state = test::round_state())
       : RoundFixture(merging_job(rounds), std::move(state)) {}
 
-  void join_new(const std::string& name) {
-    Hello hello = hello_of(name, true);
-    hello.sends_tensors = true;
-    tell(peer_of(name), hello);
-  }
   void first_round() {
-    for (const char* name : {"ada", "bob", "cy"}) join_new(name);
+    for (const char* name : {"ada", "bob", "cy"}) join(name);
     vote_all();
   }
   void vote_all() {
@@ -93,17 +88,14 @@ TEST_CASE("a merge waits for a slow board until its deadline", "[coordinator][ro
   CHECK(run.answered("bob", 2, 1));
 }
 
-TEST_CASE("older agents delay no merge, and confirm no names", "[coordinator][round]") {
+TEST_CASE("the names of a starting model count as confirmed once a trainer reports them",
+          "[coordinator][round]") {
   RunState state = test::round_state();
   state.tensors = std::make_shared<const ExternalTensors>(batch_norm(0, 1));
   MergingRun run(10, state);
   run.join_all({"ada", "bob", "cy"});
   run.vote_all();
-  CHECK(run.machine().merger().tensors()->matching == TensorMatching::ByPosition);
-  CHECK(run.warned("are sorted by name"));
-  run.join_new("ada");
-  run.vote_all();
-  run.report("ada", batch_norm(2, 1));
+  for (const char* name : {"ada", "bob", "cy"}) run.report(name, batch_norm(2, 1));
   CHECK(run.answered("ada", 2, 1));
   CHECK(run.machine().merger().tensors()->matching == TensorMatching::ByName);
 }
@@ -115,7 +107,7 @@ TEST_CASE("a finished run that is started again keeps its buffers", "[coordinato
   state.tensors = std::make_shared<const ExternalTensors>(saved);
   MergingRun run(10, state);
   run.step(TimePassed{});
-  run.join_new("ada");
+  run.join("ada");
   run.report("ada", batch_norm(1, 1));
   CHECK(run.answered("ada", 5, 7));
 }

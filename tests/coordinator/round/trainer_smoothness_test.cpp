@@ -33,7 +33,6 @@ struct Fleet {
       for (const bool ready : {false, true}) {
         Hello hello = test::RoundFixture::hello_of(name, false);
         hello.ready = ready;
-        hello.carries = true;
         hello.data.samples = 10;
         fixture.tell(test::RoundFixture::peer_of(name), hello);
       }

@@ -4,7 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "coordinator/round/admission/agents_job.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 #include "tests/support/small_fleet.hpp"
 
@@ -45,6 +44,7 @@ RoundFixture begun_with(const std::vector<std::vector<std::uint32_t>>& class_sam
   job.data.classes = 2;
   job.data.gathers_classes = true;
   job.rate = {};
+  job.training.error_feedback = 0;
   RunState state = test::round_state();
   state.unequal_job_text = "job for unequal data";
   RoundFixture fixture(job, std::move(state));
@@ -78,92 +78,19 @@ Found found_by(const RoundFixture& fixture) {
 
 }  // namespace
 
-TEST_CASE("with \"auto\", the run chooses its rule unless an agent is too old for that",
-          "[coordinator][round]") {
-  for (const bool older : {false, true}) {
-    Job job = test::round_job(2);
-    job.distribution = Distribution::Auto;
-    job.distribution_follows = true;
-    RoundFixture fixture(job);
-    for (const std::string name : {"ada", "bob"}) {
-      Hello hello = RoundFixture::hello_of(name, true);
-      hello.carries = name == "ada" || !older;
-      fixture.tell(RoundFixture::peer_of(name), hello);
-      CHECK(fixture.last_to<Welcome>(name)->omit_class_samples == (name == "ada"));
-    }
-    CHECK(fixture.last_to<Welcome>("ada")->terms.compare == !older);
-    CHECK(found_by(fixture).saved == (older ? std::optional(Distribution::Equal) : std::nullopt));
-    CHECK(fixture.warned("agent bob runs a version too old for the voting rule") == older);
-  }
+TEST_CASE("with \"auto\", the run chooses its rule by the votes", "[coordinator][round]") {
+  Job job = test::round_job(2);
+  job.distribution = Distribution::Auto;
+  job.distribution_follows = true;
+  RoundFixture fixture(job);
+  fixture.join("ada");
+  CHECK(fixture.last_to<Welcome>("ada")->omit_class_samples);
+  fixture.join("bob");
+  CHECK(fixture.last_to<Welcome>("ada")->terms.compare);
+  CHECK_FALSE(found_by(fixture).saved);
 }
 
-TEST_CASE("older agents are refused if sounds lose their offset", "[coordinator][round]") {
-  Job job = test::small_job();
-  job.data.format = "audio";
-  CHECK(setting_unknown_to(3, job).empty());
-  job.data.media.sound.removes_offset = true;
-  CHECK(setting_unknown_to(3, job) == "data.sound.offset");
-  CHECK(setting_unknown_to(4, job).empty());
-}
-
-TEST_CASE("older agents are refused for logarithms", "[coordinator][round]") {
-  Job job;
-  job.data.table.logarithms = {"bytes"};
-  CHECK(setting_unknown_to(5, job) == "a logarithm in data.features");
-  CHECK(setting_unknown_to(kJobVersion, job).empty());
-}
-
-TEST_CASE("older agents are refused for the zone of a file", "[coordinator][round]") {
-  Job job;
-  job.data.series.known_rules = {KnownRule::SummerTime};
-  CHECK(setting_unknown_to(6, job).empty());
-  job.data.series.known_rules = {KnownRule::FileZone};
-  CHECK(setting_unknown_to(6, job) == "\"file_zone\" in data.known_rules");
-  CHECK(setting_unknown_to(kJobVersion, job).empty());
-}
-
-TEST_CASE("older agents are refused for states", "[coordinator][round]") {
-  Job job;
-  job.data.table.resampling = Resampling::States;
-  CHECK(setting_unknown_to(6, job) == "data.resample = \"states\"");
-  CHECK(setting_unknown_to(kJobVersion, job).empty());
-}
-
-TEST_CASE("older agents resample only forecasts", "[coordinator][round]") {
-  Job job;
-  job.data.table.resampling = Resampling::Means;
-  CHECK(setting_unknown_to(5, job) == "data.resample without data.ahead");
-  CHECK(setting_unknown_to(kJobVersion, job).empty());
-  job.data.series.ahead_rows = 1;
-  CHECK(setting_unknown_to(5, job).empty());
-}
-
-TEST_CASE("older agents take labels only from the names of tables", "[coordinator][round]") {
-  Job job;
-  job.data.format = "images";
-  job.data.table.label_from = LabelSource::File;
-  CHECK(setting_unknown_to(5, job) == "data.label_from for photos or sounds");
-  CHECK(setting_unknown_to(kJobVersion, job).empty());
-}
-
-TEST_CASE("older agents are refused for ramps", "[coordinator][round]") {
-  Job job = test::small_job();
-  job.model.layers.insert(job.model.layers.begin(), {.kind = LayerKind::Ramps, .units = 4});
-  CHECK(setting_unknown_to(3, job) == "a layer of the type ramps");
-  CHECK(setting_unknown_to(4, job).empty());
-}
-
-TEST_CASE("older agents are refused for weight decay, unless it is 0", "[coordinator][round]") {
-  Job job = test::small_job();
-  job.training.weight_decay = 0.01;
-  CHECK(setting_unknown_to(0, job) == "training.weight_decay");
-  CHECK(parse_job(text_for_agents(job), "job")->training.weight_decay == 0.01);
-  job.training.weight_decay = 0;
-  CHECK(setting_unknown_to(0, job).empty());
-  CHECK(text_for_agents(job).find("weight_decay") == std::string::npos);
-}
-
-TEST_CASE("with \"auto\", older agents with different classes get the job for unequal data",
+TEST_CASE("with \"auto\", agents with different classes get the job for unequal data",
           "[coordinator][round]") {
   const Found found = found_by(begun_with({{100, 10}, {10, 100}, {50, 50}}));
   CHECK(found.job_text == "job for unequal data");

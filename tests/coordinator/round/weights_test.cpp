@@ -224,7 +224,7 @@ TEST_CASE("RoundMachine refuses a saved memory of rates and weights that is cut 
   for (const std::size_t size : {std::size_t{2}, good.size() - 1}) {
     RunState state = test::restarted_state(fixture.open().value, kHonest);
     state.controller.assign(good.begin(), good.begin() + static_cast<std::ptrdiff_t>(size));
-    const auto machine = RoundMachine::create(weighted_job(), "job text", std::move(state), 7301,
+    const auto machine = RoundMachine::create(weighted_job(), "job text", std::move(state),
                                               Instant{std::chrono::seconds(1)});
     REQUIRE_FALSE(machine);
     CHECK(machine.error().kind == ErrorKind::Corrupt);

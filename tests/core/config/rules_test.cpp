@@ -16,7 +16,6 @@ TEST_CASE("an address to connect to needs a host and a port", "[core][config]") 
   CHECK(listen_rule().accepts("tcp://*:7300"));
   CHECK(listen_rule().accepts("tcp://127.0.0.1:0"));
   CHECK_FALSE(listen_rule().accepts(""));
-  CHECK(optional_listen_rule().accepts(""));
 }
 
 TEST_CASE("several addresses are separated by commas", "[core][config]") {

@@ -11,7 +11,7 @@ namespace {
 constexpr const char* kServerKey = "rq:rM>}U?@Lns47E1%kR.o@n%FcmmsL/@{H8]yf7";
 
 JoinToken some_token(std::vector<std::string> addresses = {"tcp://192.168.1.10:7300"}) {
-  JoinToken token{std::move(addresses), 7302, kServerKey, Bytes(kSecretBytes)};
+  JoinToken token{std::move(addresses), kServerKey, Bytes(kSecretBytes)};
   Rng rng(5);
   for (auto& byte : token.secret) byte = static_cast<std::byte>(rng.below(256));
   return token;
@@ -47,6 +47,11 @@ TEST_CASE("the text of a token contains all its fields", "[core][identity]") {
     REQUIRE(back);
     CHECK(*back == token);
   }
+}
+
+TEST_CASE("a token does not begin with two zero bytes, which 0.11 refuses", "[core][identity]") {
+  // Three letters of base 32 and one bit of the fourth hold them.
+  CHECK_FALSE(to_text(some_token()).starts_with("signet1aaa"));
 }
 
 TEST_CASE("a token's text is letters and digits", "[core][identity]") {

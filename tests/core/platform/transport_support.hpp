@@ -30,7 +30,7 @@ inline constexpr std::size_t kMessageMax = 100'000;
 
 inline Coordinator open_coordinator(const std::string& listen = "tcp://127.0.0.1:0",
                                     int queue_max = 64) {
-  auto opened = CoordinatorTransport::open({listen, "", kMessageMax, queue_max});
+  auto opened = CoordinatorTransport::open({listen, kMessageMax, queue_max});
   SIGNET_CHECK(opened, opened ? "" : opened.error().message);
   return *std::move(opened);
 }

@@ -118,7 +118,6 @@ class BothVersions {
     agent.vote.round = encoded.round;
     agent.vote.local = (carries() && j == 0 ? -1 : 1) * (1 + 4 * rng_.uniform());
     agent.vote.loss = loss();
-    agent.vote.carries = true;
     agent.vote.overflows = encoded.overflows;
     agent.vote.pattern = encoded.pattern;
     rule_->add(agent, 1);

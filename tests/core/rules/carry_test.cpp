@@ -58,7 +58,6 @@ struct Boards {
     for (std::size_t i = 0; i < kDimension; ++i)
       vote.loss += std::pow(x[i] - specs[j].goal * direction(i), 2.0F) / 2;
     vote.loss = steady_loss.value_or(vote.loss);
-    vote.carries = true;
     vote.agreement = encoded.agreement;
     vote.overflows = encoded.overflows;
     vote.pattern = encoded.pattern;

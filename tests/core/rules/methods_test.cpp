@@ -81,7 +81,6 @@ std::string first_rounds(const Job& job) {
       boards[j].abstained = encoded.signs.abstained;
       Vote& vote = boards[j].vote;
       vote.round = round;
-      vote.carries = true;
       vote.local = vote.loss = 1;
       vote.curvature = vote.trainer_curvature = 2;
       vote.overflows = encoded.overflows;

@@ -60,7 +60,7 @@ struct Election {
     agent.vote.round = round;
     agent.vote.local = static_cast<float>(encoded.local);
     agent.vote.cross = static_cast<float>(encoded.cross);
-    agent.vote.remembers = agent.vote.carries = true;
+    agent.vote.remembers = true;
     agent.vote.overflows = encoded.overflows;
     agent.vote.pattern = encoded.pattern;
   }

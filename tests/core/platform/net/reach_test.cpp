@@ -25,9 +25,9 @@ class Answering {
  public:
   Answering(const KeyPair& server, std::set<std::string> members) : members_(std::move(members)) {
     auto opened = CoordinatorTransport::open(
-        {"tcp://127.0.0.1:0", "", kMessageMax, 64,
+        {"tcp://127.0.0.1:0", kMessageMax, 64,
          CoordinatorTransport::Encryption{
-             server, [this](const std::string& key) { return members_.contains(key); }, ""}});
+             server, [this](const std::string& key) { return members_.contains(key); }}});
     SIGNET_CHECK(opened, opened ? "" : opened.error().message);
     coordinator_ = *std::move(opened);
     thread_ = std::thread([this] {
@@ -123,12 +123,6 @@ TEST_CASE("a coordinator is found at whichever address of its name it listens",
     CHECK(reached->host == digits);
     const auto agent = open_agent(at.text());
     introduce(*agent, *coordinator, "found");
-    Received got;
-    REQUIRE(agent->subscribe(coordinator->update_port()));
-    CHECK(eventually([&] {
-      coordinator->publish({text_bytes("update")});
-      return take_soon(*agent, got) && got.broadcast;
-    }));
   }
 }
 

@@ -18,15 +18,15 @@ using Trouble = AgentTransport::Trouble;
 struct Fleet {
   KeyPair server = make_key_pair();
   std::set<std::string> members;
+  const KeyPair token = make_key_pair();  ///< may only enrol
   Coordinator coordinator;
 
-  explicit Fleet(const std::string& listen = "tcp://127.0.0.1:0",
-                 const std::string& listen_enrolment = "") {
+  Fleet() {
     auto opened = CoordinatorTransport::open(
-        {listen, "", kMessageMax, 64,
+        {"tcp://127.0.0.1:0", kMessageMax, 64,
          CoordinatorTransport::Encryption{
              server, [this](const std::string& key) { return members.contains(key); },
-             listen_enrolment}});
+             [this](const std::string& key) { return key == token.public_key; }}});
     SIGNET_CHECK(opened, opened ? "" : opened.error().message);
     coordinator = *std::move(opened);
   }
@@ -85,18 +85,12 @@ TEST_CASE("a key that is not a member's gets neither in nor anything out",
           "[core][platform][encrypted]") {
   Fleet fleet;
   const auto stranger = fleet.connect(make_key_pair());
-  REQUIRE(stranger->subscribe(fleet.coordinator->update_port()));
   REQUIRE(eventually([&] {
     fleet.turn(*stranger);
     return stranger->trouble() == Trouble::Denied;
   }));
   check_stays_out(fleet, *stranger);
-  Received got;
-  for (int i = 0; i < 50; ++i) {
-    fleet.coordinator->publish({text_bytes("update")});
-    fleet.turn(*stranger);
-    CHECK_FALSE(stranger->receive(got));
-  }
+  CHECK(fleet.coordinator->open_peers().empty());
   CHECK(fleet.coordinator->traffic().sent == 0);
 }
 
@@ -127,21 +121,17 @@ TEST_CASE("agents do not connect to a coordinator with another key",
   check_stays_out(fleet, *agent);
 }
 
-TEST_CASE("a key that is cut off loses both connections at once, and others keep theirs",
+TEST_CASE("a key that is cut off loses its connection at once, and others keep theirs",
           "[core][platform][encrypted]") {
   Fleet fleet;
   const KeyPair bad = make_key_pair(), good = make_key_pair();
   fleet.members = {bad.public_key, good.public_key};
   const auto out = fleet.connect(bad), in = fleet.connect(good);
   Received got;
+  Texts peers;
   for (auto* agent : {out.get(), in.get()}) {
-    REQUIRE(agent->subscribe(fleet.coordinator->update_port()));
     REQUIRE(fleet.arrives(*agent, "here", got));
-    REQUIRE(eventually([&] {
-      fleet.coordinator->publish({text_bytes("update")});
-      fleet.turn(*agent);
-      return agent->receive(got);
-    }));
+    peers.push_back(got.peer);
   }
   // What it said before counts no more than what it says after.
   REQUIRE(out->send({text_bytes("on its way")}));
@@ -158,9 +148,9 @@ TEST_CASE("a key that is cut off loses both connections at once, and others keep
   REQUIRE(in->send({text_bytes("still here")}));
   REQUIRE(take(*fleet.coordinator, got));
   CHECK(texts(got) == Texts{"still here"});
-  fleet.coordinator->publish({text_bytes("for members")});
+  fleet.coordinator->publish({text_bytes("for members")}, peers);
   REQUIRE(skip_to(*in, "for members"));
-  while (out->receive(got)) CHECK(texts(got) == Texts{"update"});
+  CHECK_FALSE(out->receive(got));
   CHECK(in->trouble() == Trouble::None);
 }
 
@@ -215,12 +205,11 @@ TEST_CASE("the largest frame passes encrypted, a larger one does not",
   CHECK(texts(got) == Texts{"again"});
 }
 
-TEST_CASE("a board requests enrolment with its own key and gets an answer",
+TEST_CASE("a board requests enrolment with its token's key and gets an answer",
           "[core][platform][encrypted]") {
   Fleet fleet;
-  const KeyPair own = make_key_pair();
-  const std::string enrolment_address =
-      "tcp://127.0.0.1:" + std::to_string(fleet.coordinator->enrolment_port());
+  const KeyPair& own = fleet.token;
+  const std::string enrolment_address = fleet.coordinator->agent_endpoint();
   Result<Bytes> answer = Error{};
   std::thread board([&] {
     answer = request_enrolment({enrolment_address, fleet.server.public_key}, own,
@@ -230,6 +219,7 @@ TEST_CASE("a board requests enrolment with its own key and gets an answer",
   const Waker nobody;
   const bool asked = eventually([&] {
     fleet.coordinator->wait(nobody, std::chrono::milliseconds(5));
+    CHECK_FALSE(fleet.coordinator->receive(got));
     return fleet.coordinator->receive_enrolment(got);
   });
   const bool answered = asked && fleet.coordinator->answer_enrolment(got, text_bytes("welcome"));
@@ -259,15 +249,16 @@ TEST_CASE("a board repeats its request after connections failed while the coordi
     eventually([&] { return rude.served() >= 2; });
   }
   const auto coordinator = CoordinatorTransport::open(
-      {"tcp://127.0.0.1:0", "", kMessageMax, 64,
+      {enrolment_address, kMessageMax, 64,
        CoordinatorTransport::Encryption{server, [](const std::string&) { return false; },
-                                        enrolment_address}});
+                                        [](const std::string&) { return true; }}});
   Received got;
   const Waker nobody;
-  const bool asked = coordinator && eventually([&] {
-                       (*coordinator)->wait(nobody, std::chrono::milliseconds(5));
-                       return (*coordinator)->receive_enrolment(got);
-                     });
+  const bool asked =
+      coordinator && eventually([&] {
+        (*coordinator)->wait(nobody, std::chrono::milliseconds(5));
+        return !(*coordinator)->receive(got) && (*coordinator)->receive_enrolment(got);
+      });
   if (asked) (*coordinator)->answer_enrolment(got, text_bytes("welcome"));
   board.join();
   REQUIRE(coordinator);
@@ -279,9 +270,8 @@ TEST_CASE("a board repeats its request after connections failed while the coordi
 TEST_CASE("a board without an answer, or with one from another server, gets an error",
           "[core][platform][encrypted]") {
   Fleet fleet;
-  const KeyPair own = make_key_pair();
-  const std::string enrolment_address =
-      "tcp://127.0.0.1:" + std::to_string(fleet.coordinator->enrolment_port());
+  const KeyPair& own = fleet.token;
+  const std::string enrolment_address = fleet.coordinator->agent_endpoint();
   const auto other = request_enrolment({enrolment_address, make_key_pair().public_key}, own,
                                        text_bytes("please"), kPatience);
   REQUIRE_FALSE(other);
@@ -310,12 +300,6 @@ TEST_CASE("a coordinator's addresses are tried in turn", "[core][platform][trans
     return coordinator->receive(got);
   }));
   CHECK(texts(got) == Texts{"found"});
-  // The updates come from where the connection stands.
-  REQUIRE(agent->subscribe(coordinator->update_port()));
-  REQUIRE(eventually([&] {
-    coordinator->publish({text_bytes("update")});
-    return take_soon(*agent, got) && got.broadcast;
-  }));
   const auto wrong = AgentTransport::open({"tcp://127.0.0.1:1,nonsense", kMessageMax});
   REQUIRE_FALSE(wrong);
   CHECK(words_missing(wrong.error().message, {"nonsense"}) == "");

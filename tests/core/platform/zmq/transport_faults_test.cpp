@@ -110,7 +110,7 @@ Bytes garbage(Rng& rng) {
   return bytes;
 }
 
-TEST_CASE("garbage on both ports kills nothing and fills no message beyond its limits",
+TEST_CASE("garbage kills nothing and fills no message beyond its limits",
           "[core][platform][transport]") {
   const auto coordinator = open_coordinator();
   const auto agent = open_agent(coordinator->agent_endpoint());
@@ -126,13 +126,11 @@ TEST_CASE("garbage on both ports kills nothing and fills no message beyond its l
   };
   const Waker nobody;
   for (int i = 0; i < 400; ++i) {
-    const RawClient client(rng.below(4) == 0 ? coordinator->update_endpoint()
-                                             : coordinator->agent_endpoint());
+    const RawClient client(coordinator->agent_endpoint());
     REQUIRE(client.connected());
     client.send(garbage(rng));
     if (rng.below(2) == 0) client.send(garbage(rng));
     coordinator->wait(nobody, std::chrono::milliseconds(1));
-    coordinator->publish({text_bytes("update")});
     take_all();
   }
   // The peer that was there before is served as ever.
@@ -220,39 +218,32 @@ TEST_CASE("a peer that does not read only fills its own queue, and does not dela
 TEST_CASE("an agent without a coordinator queues nothing and returns an error",
           "[core][platform][transport]") {
   auto coordinator = open_coordinator();
-  const CoordinatorTransport::Options same{coordinator->agent_endpoint(),
-                                           coordinator->update_endpoint(), kMessageMax, 64};
+  const CoordinatorTransport::Options same{coordinator->agent_endpoint(), kMessageMax, 64};
   coordinator.reset();
   const auto agent = open_agent(same.listen);
   for (int i = 0; i < 10; ++i) CHECK_FALSE(agent->send({text_bytes("stale")}));
   CHECK(agent->traffic().lost == 10);
   CHECK(agent->traffic().sent == 0);
-  // On the very same ports: the next to the first may be somebody else's.
   auto reopened = CoordinatorTransport::open(same);
   REQUIRE(reopened);
   introduce(*agent, **reopened, "fresh");  // The first message to arrive.
 }
 
-TEST_CASE("agents find a coordinator that went away and came back on the same ports",
+TEST_CASE("agents find a coordinator that went away and came back on the same port",
           "[core][platform][transport]") {
   auto coordinator = open_coordinator();
-  const CoordinatorTransport::Options same{coordinator->agent_endpoint(),
-                                           coordinator->update_endpoint(), kMessageMax, 64};
+  const CoordinatorTransport::Options same{coordinator->agent_endpoint(), kMessageMax, 64};
   const auto agent = open_agent(same.listen);
-  REQUIRE(agent->subscribe(coordinator->update_port()));
   introduce(*agent, *coordinator, "before");
   coordinator.reset();
   REQUIRE(eventually([&] { return !agent->send({text_bytes("meanwhile")}); }));
 
   auto reopened = CoordinatorTransport::open(same);
   REQUIRE(reopened);
-  introduce(*agent, **reopened, "after");
+  (*reopened)->publish({text_bytes("update")}, {introduce(*agent, **reopened, "after")});
   Received got;
-  REQUIRE(eventually([&] {
-    (*reopened)->publish({text_bytes("update")});
-    return take_soon(*agent, got);
-  }));
-  CHECK(got.broadcast);
+  REQUIRE(take(*agent, got));
+  CHECK(texts(got) == Texts{"update"});
 }
 
 TEST_CASE("a reopened coordinator drops an endless message, and agents reconnect",
@@ -262,7 +253,6 @@ TEST_CASE("a reopened coordinator drops an endless message, and agents reconnect
   const TemporaryFolder folder;
   REQUIRE(coordinator->open_control(folder / path));
   const auto agent = open_agent(control);
-  REQUIRE(agent->subscribe(coordinator->update_port()));
   const std::string before = introduce(*agent, *coordinator, "before");
   // ZMTP 1.0: a routing id of one byte, then frames that are all followed by another.
   const RawClient endless(control);
@@ -274,13 +264,12 @@ TEST_CASE("a reopened coordinator drops an endless message, and agents reconnect
   CHECK(coordinator->agent_endpoint() == control);
   CHECK(exists(folder / path));
   CHECK_FALSE(coordinator->send(before, {text_bytes("old")}));
-  CHECK(introduce(*agent, *coordinator, "after") != before);
+  const std::string after = introduce(*agent, *coordinator, "after");
+  CHECK(after != before);
   endless.send(text_bytes("more"));
   Received got;
-  REQUIRE(eventually([&] {
-    coordinator->publish({text_bytes("update")});
-    return take_soon(*agent, got);
-  }));
+  coordinator->publish({text_bytes("update")}, {after});
+  REQUIRE(take(*agent, got));
   CHECK(texts(got) == Texts{"update"});
   REQUIRE(agent->send({text_bytes("the next one")}));
   REQUIRE(take(*coordinator, got));
@@ -306,11 +295,10 @@ TEST_CASE("an agent that gives up connections while they break can still connect
   introduce(*agent, *coordinator, "a");
 }
 
-TEST_CASE("reconnect drops queued messages and creates new connections for both sockets",
+TEST_CASE("reconnect drops queued messages and creates a new connection",
           "[core][platform][transport]") {
   const auto coordinator = open_coordinator();
   const auto agent = open_agent(coordinator->agent_endpoint());
-  REQUIRE(agent->subscribe(coordinator->update_port()));
   const std::string first = introduce(*agent, *coordinator, "first");
   REQUIRE(coordinator->send(first, {text_bytes("old")}));
   const Waker nobody;
@@ -323,11 +311,6 @@ TEST_CASE("reconnect drops queued messages and creates new connections for both 
   Received got;
   REQUIRE(take(*agent, got));
   CHECK(texts(got) == Texts{"new"});
-  REQUIRE(eventually([&] {
-    coordinator->publish({text_bytes("update")});
-    return take_soon(*agent, got);
-  }));
-  CHECK(got.broadcast);
 }
 
 }  // namespace transport_faults_test

@@ -30,7 +30,6 @@ TEST_CASE("requests arrive with their sender, and replies reach that sender alon
   REQUIRE(take(*a, got));
   CHECK(texts(got) == Texts{"for a"});
   CHECK(got.peer.empty());
-  CHECK_FALSE(got.broadcast);
   REQUIRE(take(*b, got));
   CHECK(texts(got) == Texts{"for b", "", "!"});
   CHECK_FALSE(a->receive(got));
@@ -62,41 +61,7 @@ TEST_CASE("messages of one sender stay in order", "[core][platform][transport]")
   }
 }
 
-/// Publishes until the agent has an update, then empties its queue.
-void await_subscription(CoordinatorTransport& coordinator, AgentTransport& agent) {
-  Received got;
-  REQUIRE(eventually([&] {
-    coordinator.publish({text_bytes("first")});
-    return take_soon(agent, got) && got.broadcast;
-  }));
-  coordinator.publish({text_bytes("last")});
-  REQUIRE(skip_to(agent, "last"));
-}
-
-TEST_CASE("an update reaches every subscriber, marked as a broadcast",
-          "[core][platform][transport]") {
-  const auto coordinator = open_coordinator();
-  std::vector<Agent> agents;
-  for (int i = 0; i < 3; ++i) {
-    agents.push_back(open_agent(coordinator->agent_endpoint()));
-    REQUIRE(agents.back()->subscribe(coordinator->update_port()));
-    await_subscription(*coordinator, *agents.back());
-  }
-  coordinator->publish({text_bytes("all are here")});
-  for (auto& agent : agents) REQUIRE(skip_to(*agent, "all are here"));
-  Received got;
-  const Bytes signs = noise(73'000, 1);
-  coordinator->publish({text_bytes("update"), signs});
-  for (auto& agent : agents) {
-    REQUIRE(take(*agent, got));
-    CHECK(got.broadcast);
-    REQUIRE(got.frames.size() == 2);
-    CHECK(to_bytes(got.frames[1]->bytes()) == signs);
-  }
-}
-
-TEST_CASE("an update reaches the given peers over their own connections, in order",
-          "[core][platform][transport]") {
+TEST_CASE("an update reaches the given peers, in order", "[core][platform][transport]") {
   const auto coordinator = open_coordinator();
   const auto a = open_agent(coordinator->agent_endpoint());
   const auto b = open_agent(coordinator->agent_endpoint());
@@ -110,7 +75,6 @@ TEST_CASE("an update reaches the given peers over their own connections, in orde
   CHECK(coordinator->traffic().sent - before == 2 * (73'000 + 9) + 8 + 7);
   Received got;
   REQUIRE(take(*b, got));
-  CHECK_FALSE(got.broadcast);
   CHECK(to_bytes(got.frames[0]->bytes()) == signs);
   REQUIRE(take(*a, got));
   CHECK(texts(got) == Texts{"before"});
@@ -160,20 +124,6 @@ TEST_CASE("publish() returns the peers whose connections are closed",
   CHECK(coordinator->publish({text_bytes("update")}, {peer_gone, peer_here}) == Texts{peer_gone});
 }
 
-TEST_CASE("a changed update port moves the subscription", "[core][platform][transport]") {
-  const auto first = open_coordinator(), second = open_coordinator();
-  const auto agent = open_agent(first->agent_endpoint());
-  REQUIRE(agent->subscribe(first->update_port()));
-  await_subscription(*first, *agent);
-  REQUIRE(agent->subscribe(second->update_port()));
-  await_subscription(*second, *agent);
-  first->publish({text_bytes("old")});
-  second->publish({text_bytes("new")});
-  Received got;
-  REQUIRE(take(*agent, got));
-  CHECK(texts(got) == Texts{"new"});
-}
-
 TEST_CASE("traffic is the frames with their ZMTP headers, on both sides",
           "[core][platform][transport]") {
   const auto coordinator = open_coordinator();
@@ -193,26 +143,6 @@ TEST_CASE("traffic is the frames with their ZMTP headers, on both sides",
   REQUIRE(take(*agent, got));
   CHECK(coordinator->traffic().sent == 1009);
   CHECK(agent->traffic().received == 1009);
-}
-
-TEST_CASE("an update counts once for each subscriber there is", "[core][platform][transport]") {
-  const auto coordinator = open_coordinator();
-  const auto sent_by_one_update = [&] {
-    const auto before = coordinator->traffic().sent;
-    coordinator->publish({noise(1000, 2)});
-    return coordinator->traffic().sent - before;
-  };
-  CHECK(sent_by_one_update() == 0);
-  auto a = open_agent(coordinator->agent_endpoint());
-  REQUIRE(a->subscribe(coordinator->update_port()));
-  REQUIRE(eventually([&] { return sent_by_one_update() == 1009; }));
-  auto b = open_agent(coordinator->agent_endpoint());
-  REQUIRE(b->subscribe(coordinator->update_port()));
-  REQUIRE(eventually([&] { return sent_by_one_update() == 2 * 1009; }));
-  a.reset();
-  REQUIRE(eventually([&] { return sent_by_one_update() == 1009; }));
-  b.reset();
-  REQUIRE(eventually([&] { return sent_by_one_update() == 0; }));
 }
 
 TEST_CASE("waiting ends with the timeout, the waker or a signal", "[core][platform][transport]") {
@@ -262,47 +192,44 @@ TEST_CASE("the last message before a transport goes still leaves", "[core][platf
   CHECK(got.frames.front()->bytes().size() == 90'000);
 }
 
-TEST_CASE("updates get the port after the control port", "[core][platform][transport]") {
+TEST_CASE("a coordinator listens on the port that it is given, and on no neighbour",
+          "[core][platform][transport]") {
   const unsigned port = free_ports();
   const auto address = "tcp://127.0.0.1:" + std::to_string(port);
-  const auto coordinator = open_coordinator(address);
-  CHECK(coordinator->agent_endpoint() == address);
-  CHECK(coordinator->update_port() == port + 1);
-  CHECK(coordinator->update_endpoint() == "tcp://127.0.0.1:" + std::to_string(port + 1));
+  const auto coordinator = CoordinatorTransport::open(
+      {address, kMessageMax, 4,
+       CoordinatorTransport::Encryption{make_key_pair(), [](const std::string&) { return true; }}});
+  REQUIRE(coordinator);
+  CHECK((*coordinator)->agent_endpoint() == address);
+  CHECK_FALSE(PortHolder(port).open());
+  CHECK(PortHolder(port + 1).open());
+  CHECK(PortHolder(port + 2).open());
 }
 
 TEST_CASE("a port in use is Unavailable and names address and remedy",
           "[core][platform][transport]") {
   const auto first = open_coordinator();
-  const auto control = CoordinatorTransport::open({first->agent_endpoint(), "", kMessageMax, 4});
+  const auto control = CoordinatorTransport::open({first->agent_endpoint(), kMessageMax, 4});
   REQUIRE_FALSE(control);
   CHECK(control.error().kind == ErrorKind::Unavailable);
   CHECK(
       control.error().message ==
       first->agent_endpoint() +
           ": the port is in use; stop the other coordinator or choose another port with --listen");
-  const auto updates =
-      CoordinatorTransport::open({"tcp://127.0.0.1:0", first->update_endpoint(), kMessageMax, 4});
-  REQUIRE_FALSE(updates);
-  CHECK(updates.error().kind == ErrorKind::Unavailable);
-  CHECK(words_missing(updates.error().message,
-                      {first->update_endpoint(), "in use", "listen_updates"}) == "");
 }
 
 TEST_CASE("invalid addresses are refused with the reason", "[core][platform][transport]") {
   struct Case {
-    std::string listen, updates;
+    std::string listen;
     ErrorKind kind;
     std::string reason;
   };
-  for (const auto& [listen, updates, kind, reason] : std::vector<Case>{
-           {"127.0.0.1:7300", "", ErrorKind::Malformed, "tcp://192.168.1.10:7300"},
-           {"tcp://127.0.0.1:0", "nonsense", ErrorKind::Malformed, "\"nonsense\""},
-           {"tcp://no host:7300", "", ErrorKind::Malformed, "an invalid character"},
-           {"tcp://192.0.2.1:7300", "", ErrorKind::Unavailable, "no such address"},
-           {"tcp://127.0.0.1:65535", "", ErrorKind::Malformed, "the next ports are needed"}}) {
+  for (const auto& [listen, kind, reason] :
+       std::vector<Case>{{"127.0.0.1:7300", ErrorKind::Malformed, "tcp://192.168.1.10:7300"},
+                         {"tcp://no host:7300", ErrorKind::Malformed, "an invalid character"},
+                         {"tcp://192.0.2.1:7300", ErrorKind::Unavailable, "no such address"}}) {
     INFO(listen);
-    const auto opened = CoordinatorTransport::open({listen, updates, kMessageMax, 4});
+    const auto opened = CoordinatorTransport::open({listen, kMessageMax, 4});
     REQUIRE_FALSE(opened);
     CHECK(opened.error().kind == kind);
     CHECK(words_missing(opened.error().message, {reason}) == "");
@@ -323,7 +250,6 @@ TEST_CASE("an agent without an address connects to the address that is found",
   const auto agent = open_agent("");
   CHECK_FALSE(agent->connected());
   CHECK_FALSE(agent->send({text_bytes("nobody hears this")}));
-  CHECK(agent->subscribe(coordinator->update_port()));
   CHECK(agent->reconnect());
   REQUIRE(agent->use_found({"tcp://127.0.0.1:1", coordinator->agent_endpoint()}));
   introduce(*agent, *coordinator, "found");
@@ -355,8 +281,7 @@ TEST_CASE("a found address that cannot be read changes nothing", "[core][platfor
 TEST_CASE("an agent is back soon after a restart, however many dead addresses it knows",
           "[core][platform][transport]") {
   auto coordinator = open_coordinator();
-  const CoordinatorTransport::Options same{coordinator->agent_endpoint(),
-                                           coordinator->update_endpoint(), kMessageMax, 64};
+  const CoordinatorTransport::Options same{coordinator->agent_endpoint(), kMessageMax, 64};
   // Two that take a connection and say nothing, two where nobody is, and a name that is none.
   const SilentPort silent, hung;
   const auto agent = open_agent(silent.endpoint() + ",tcp://127.0.0.1:1," + hung.endpoint() + "," +

@@ -1,23 +1,16 @@
-// An agent that receives updates over the connection of all other messages.
+// Which updates an agent requests, and when.
 #include "tests/agent/session/session_fixture.hpp"
 
 namespace signet {
-namespace one_port_test {
+namespace missed_updates_test {
 
 using std::chrono::milliseconds;
 using test::SessionFixture;
 
-SessionFixture one_port_fixture() {
+TEST_CASE("an agent that gets every update requests none", "[agent][session]") {
   SessionFixture fixture;
-  fixture.update_port = 0;
-  return fixture;
-}
-
-TEST_CASE("an agent requests updates over its only connection", "[agent][session]") {
-  SessionFixture fixture = one_port_fixture();
   fixture.step(TimePassed{});
   REQUIRE(fixture.last_sent<Hello>() != nullptr);
-  CHECK(fixture.last_sent<Hello>()->one_connection);
   fixture.welcome(0, false);
   fixture.load();
   fixture.welcome(0);
@@ -32,8 +25,8 @@ TEST_CASE("an agent requests updates over its only connection", "[agent][session
   CHECK(fixture.warnings.empty());
 }
 
-TEST_CASE("on a single connection, a missing update is requested at once", "[agent][session]") {
-  SessionFixture fixture = one_port_fixture();
+TEST_CASE("a missing update is requested at once", "[agent][session]") {
+  SessionFixture fixture;
   fixture.join_and_vote(3);
   SECTION("after a heartbeat") {
     fixture.beat(5);
@@ -53,8 +46,8 @@ TEST_CASE("on a single connection, a missing update is requested at once", "[age
   CHECK(fixture.count_sent<CatchUpRequest>() == 0);
 }
 
-TEST_CASE("on a single connection, only missing updates are requested", "[agent][session]") {
-  SessionFixture fixture = one_port_fixture();
+TEST_CASE("only missing updates are requested", "[agent][session]") {
+  SessionFixture fixture;
   fixture.join_and_vote(3);
   fixture.update(5);
   const auto* request = fixture.last_sent<CatchUpRequest>();
@@ -71,9 +64,8 @@ TEST_CASE("on a single connection, only missing updates are requested", "[agent]
   CHECK(fixture.training == RoundId{7});
 }
 
-TEST_CASE("on a single connection, an agent that joins late sends one request per batch",
-          "[agent][session]") {
-  SessionFixture fixture = one_port_fixture();
+TEST_CASE("an agent that joins late sends one request per batch", "[agent][session]") {
+  SessionFixture fixture;
   fixture.join(20);
   std::size_t questions = fixture.count_sent<CatchUpRequest>();
   for (std::uint64_t round = 0; round < 20; ++round) {
@@ -87,5 +79,5 @@ TEST_CASE("on a single connection, an agent that joins late sends one request pe
   CHECK(fixture.training == RoundId{20});
 }
 
-}  // namespace one_port_test
+}  // namespace missed_updates_test
 }  // namespace signet
