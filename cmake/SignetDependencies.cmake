@@ -2,6 +2,7 @@
 include(SignetLibraryDependencies)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(JPEG REQUIRED IMPORTED_TARGET libjpeg)
+find_package(Iconv REQUIRED)
 find_package(Threads REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
@@ -21,7 +22,7 @@ find_library(CIVETWEB_LIBRARY civetweb REQUIRED)
 
 # The packages of some shared libraries have other names in each release of Debian, or in Ubuntu. A package of ours that
 # linked them could be installed on one of these alone.
-option(SIGNET_BUNDLED "Put libjpeg, libpng, spdlog, fmt and toml++ into the programs, as packages need" OFF)
+option(SIGNET_BUNDLED "Put libjpeg, libpng, spdlog, fmt, toml++ and utf8proc into the programs, as packages need" OFF)
 
 # signet::jpeg and signet::png.
 add_library(signet_jpeg INTERFACE)
@@ -41,15 +42,19 @@ else()
   target_link_libraries(signet_png INTERFACE ${PNG_SHARED_LIBRARY} ZLIB::ZLIB)
 endif()
 
-# signet::sndfile, signet::soxr and signet::webp.
-foreach(header sndfile.h soxr.h webp/decode.h)
-  string(REGEX MATCH "^[a-z]+" name ${header})
+# signet::exif, signet::sndfile, signet::soxr, signet::utf8proc and signet::webp.
+foreach(header libexif/exif-data.h sndfile.h soxr.h utf8proc.h webp/decode.h)
+  string(REGEX REPLACE "^lib|[./].*" "" name ${header})
+  set(library ${name})
+  if(SIGNET_BUNDLED AND name STREQUAL "utf8proc")
+    set(library libutf8proc.a)
+  endif()
   find_path(${name}_INCLUDE ${header} REQUIRED)
-  find_library(${name}_LIBRARY ${name} REQUIRED)
+  find_library(${library}_LIBRARY ${library} REQUIRED)
   add_library(signet_${name} INTERFACE)
   add_library(signet::${name} ALIAS signet_${name})
   target_include_directories(signet_${name} SYSTEM INTERFACE ${${name}_INCLUDE})
-  target_link_libraries(signet_${name} INTERFACE ${${name}_LIBRARY})
+  target_link_libraries(signet_${name} INTERFACE ${${library}_LIBRARY})
 endforeach()
 
 # FlatBuffers: headers of the target, compiler of the host (its CMake config fails in a sysroot).

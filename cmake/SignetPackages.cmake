@@ -13,7 +13,7 @@ set(signet_notices ${signet_packages_dir}/NOTICE)
 if(SIGNET_BUNDLED)
   set(notices "Signet's programs contain code of the following libraries.\n")
   foreach(package cppzmq-dev libcli11-dev libeigen3-dev libflatbuffers-dev libfmt-dev libjpeg-dev libpng-dev libprotozero-dev
-                  libspdlog-dev libtomlplusplus-dev libxxhash-dev nlohmann-json3-dev)
+                  libspdlog-dev libtomlplusplus-dev libutf8proc-dev libxxhash-dev nlohmann-json3-dev)
     set(copyright ${CMAKE_SYSROOT}/usr/share/doc/${package}/copyright)
     if(NOT EXISTS ${copyright})
       message(FATAL_ERROR "Packages need the notice ${copyright}. To build only the programs, pass -DSIGNET_BUNDLED=OFF.")

@@ -35,11 +35,12 @@ signet_add_library(model
 set(answer_sources answer_stream alarms/alarms alarms/normal_errors forecasts/forecast_fallback
   forecasts/forecast_steps intervals/held_out_errors intervals/intervals)
 list(TRANSFORM answer_sources REPLACE ".+" "../core/predict/\\0.cpp")
-# Only this target needs zlib, libjpeg, libpng, libwebp, libsndfile, libsoxr and protozero.
+# Only this target needs zlib, libjpeg, libpng, libwebp, libexif, libsndfile, libsoxr, utf8proc and protozero.
 signet_add_library(input
   SOURCES input.cpp predictions.cpp ${answer_sources} ../core/platform/files/data_files.cpp ../core/platform/wall_clock.cpp
           ${file_sources}
-  MODULES input backbone pictures sound version LINK signet_library_model jpeg png webp sndfile soxr z)
+  MODULES input backbone pictures sound version
+  LINK signet_library_model jpeg png webp exif sndfile soxr utf8proc z $<$<PLATFORM_ID:Darwin>:iconv>)
 signet_add_library(trainer
   SOURCES trainer.cpp ../agent/external/trainer_message.cpp ../core/platform/net/control_path.cpp
           ../core/platform/net/local_socket.cpp ${file_sources}

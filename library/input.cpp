@@ -11,11 +11,13 @@ namespace signet {
 
 inline namespace v1 {
 
-std::vector<float> read_samples(const Model& model, const std::string& path) {
+std::vector<float> read_samples(const Model& model, const std::string& path, const std::string& encoding) {
   const auto trained = trained_inputs(model.state_->predictor.card());
   DataSpec spec = input_settings(model.state_->predictor.card());
   spec.table.logarithms.clear();  // Model::predict() takes them.
-  auto features = read_features(spec, path, plain_files(), trained ? &*trained : nullptr);
+  DataFiles files = plain_files();
+  files.encoding = encoding;
+  auto features = read_features(spec, path, files, trained ? &*trained : nullptr);
   if (!features) throw SignetError(features.error().message);
   return *std::move(features);
 }

@@ -104,8 +104,10 @@ void predict_log(Model& model, const std::string& path,
     for (std::size_t i = 0; i < batch.places.size(); ++i)
       take(prediction_of(predictor.card(), batch, i));
   });
-  const auto sources = find_unlabelled(input_settings(predictor.card()), {path}, plain_files());
-  throw_unless(sources ? reader.read(*sources, plain_files()) : sources.error());
+  DataFiles files = plain_files();
+  files.encoding = options.encoding;
+  const auto sources = find_unlabelled(input_settings(predictor.card()), {path}, files);
+  throw_unless(sources ? reader.read(*sources, files) : sources.error());
 }
 
 }  // namespace v1

@@ -65,10 +65,10 @@ collect_authorities() {
   rm -rf "$folder/usr/share/ca-certificates"
 }
 
-# Files that only an installed system reads, and conversions between encodings, which the programs do themselves.
+# Files that only an installed system reads.
 drop_the_rest() {
   rm -rf "$folder"/usr/share/{man,bash-completion,zsh,polkit-1,locale,lintian,bug,gcc,gdb} "$folder"/usr/lib/{systemd,sysusers.d} \
-    "$folder"/usr/lib/*/gconv "$folder"/etc/{apt,dpkg,skel,fstab,hostname,resolv.conf} \
+    "$folder"/etc/{apt,dpkg,skel,fstab,hostname,resolv.conf} \
     "${folder:?}"/{boot,home,lib32,libx32}
   find "$folder/usr/share/doc" -type f ! -name copyright ! -name NOTICE.gz -delete
   find "$folder/usr/share/doc" -type d -empty -delete

@@ -52,6 +52,7 @@
 #include "core/platform/process/restarts.hpp"
 #include "core/platform/threads/team.hpp"
 #include "core/wire/codec.hpp"
+#include "core/platform/process/converters.hpp"
 
 namespace signet {
 
@@ -264,7 +265,7 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   if (!transport) return fail(ExitCode::Network, transport.error());
   const auto data =
       std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
-                                  parse_memory(config.data_memory).value_or(0), config.renamed);
+                                  parse_memory(config.data_memory).value_or(0), config.renamed, config.encoding);
   AgentDaemon daemon(config, **transport, waker, signals,
                      saving_name(trainer_factory(config, options.trainer_command, data,
                                                  *std::move(privacy), waker),
@@ -397,6 +398,7 @@ ExitCode run_agent(const AgentOptions& options) {
 
 int main(int argc, char** argv) {
   signet::exit_when_out_of_memory(static_cast<int>(signet::ExitCode::Data));
+  signet::use_converters_of_archive();
   signet::keep_freed_memory();
   auto parsed = signet::parse_agent_options({argv + 1, argv + argc});
   if (const auto* now = std::get_if<signet::ExitNow>(&parsed))

@@ -21,8 +21,8 @@ namespace {
 
 constexpr const char* kServiceState = "/var/lib/signet-agent";
 
-PredictIo machine_io() {
-  return {machine_files(),
+PredictIo machine_io(const std::string& encoding = "") {
+  return {files_in_encoding(encoding),
           write_to_reader,
           [](const std::string& text) { log_warning("{}", text); },
           [](const std::string& text) { log_error_lines(text); },
@@ -73,7 +73,8 @@ Result<FollowSetup> setup_of(const FollowOptions& options) {
   if (!broker) return broker.error();
   if (auto set = set_log_level(config->log_level); !set) return set.error();
   FollowSetup setup{options.predict, machine_io(), *broker, ""};
-  setup.io.files.renamed = config->renamed;
+  setup.io.files = config->own_files(setup.io.files);
+  if (!options.predict.encoding.empty()) setup.io.files.encoding = options.predict.encoding;
   if (setup.broker && !options.once) setup.board = board_of(options, *config);
   if (!options.once) setup.options.data = options.path.value_or(data_of_model(options, *config));
   if (setup.options.data.empty())
@@ -86,7 +87,7 @@ Result<FollowSetup> setup_of(const FollowOptions& options) {
 }  // namespace
 
 ExitCode run_predict(const PredictOptions& options) {
-  return predict(options, machine_io());
+  return predict(options, machine_io(options.encoding));
 }
 
 ExitCode run_follow(const FollowOptions& options) {

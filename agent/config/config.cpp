@@ -9,6 +9,7 @@
 #include "core/config/daemon_keys.hpp"
 #include "core/config/rules.hpp"
 #include "core/identity/secret.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet {
 
@@ -24,6 +25,11 @@ std::optional<std::size_t> parse_count(std::string_view digits) {
   const auto [stop, error] = std::from_chars(digits.data(), end, count);
   if (error != std::errc() || stop != end) return std::nullopt;
   return count;
+}
+
+config::TextRule encoding_rule() {
+  return {"\"\" (as the job says) or a name that `iconv -l` lists",
+          [](std::string_view text) { return text.empty() || is_known_encoding(text); }};
 }
 
 config::TextRule shard_rule() {
@@ -100,6 +106,11 @@ Keys make_keys() {
   add_memory_key(keys);
   add_keep_keys(keys);
   add_rename_key(keys);
+  keys.text({"data.encoding",
+             "Encoding of this board's logs that have no byte order mark. It overrides data.encoding "
+             "of all jobs and models.",
+             "\"windows-1252\""},
+            encoding_rule(), [](auto& c) -> auto& { return c.encoding; });
   keys.integer(
       {"training.batch",
        "Batch size on this board; lower it if the board is too slow. 0 uses the job's batch size."},

@@ -11,6 +11,7 @@
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/config/rules.hpp"
+#include "core/base/data_files.hpp"
 
 namespace signet {
 
@@ -73,6 +74,14 @@ struct AgentConfig {
   std::map<std::string, std::string> renamed = {};
   PrivacyRules privacy = {};
   std::map<std::string, std::string> job_paths = {};  ///< in place of data_path, by the job's name
+  std::string encoding = {};  ///< of this board's logs; "": as the job says
+
+  /// `files` with the column names and the encoding of this board's logs.
+  DataFiles own_files(DataFiles files) const {
+    files.renamed = renamed;
+    files.encoding = encoding;
+    return files;
+  }
 
   /// The training data for a job; "" if there are none.
   const std::string& data_path_of(const std::string& job) const {

@@ -162,7 +162,7 @@ void add_follow(CommandOptions& predict, FollowOptions& options) {
                  "pattern; use - for standard input");
   predict.option(
       "--config", options.config_file, "FILE",
-      "Agent configuration file. The columns of the data are renamed as set in data.rename. "
+      "Agent configuration file. Its data.rename and data.encoding apply to the data. "
       "If you give neither DATA nor --follow, the command follows data.path and predicts "
       "each new sample");
   predict.option("--mqtt", options.mqtt, "URL",

@@ -83,9 +83,10 @@ void give_back_freed() {
 }  // namespace
 
 BoardData::BoardData(std::string path, std::string shard, KeepRules keep, std::uint64_t memory,
-                     std::map<std::string, std::string> renamed)
+                     std::map<std::string, std::string> renamed, std::string encoding)
     : path_(std::move(path)), shard_(std::move(shard)), keep_(keep), machine_(machine_files()) {
   machine_.renamed = std::move(renamed);
+  machine_.encoding = std::move(encoding);
   if (const auto own = parse_shard(shard_); own) {
     storage_.shard = own->index;
     storage_.shards = own->count;
@@ -195,7 +196,7 @@ Result<BoardSamples> BoardData::load_beside(const std::string& path, const DataS
     if (auto kept = shared_.samples.lock(); kept && shared_.path == path && shared_.spec == spec)
       return *kept;
   }
-  BoardData other(path, shard_, keep_, storage_.memory_max, machine_.renamed);
+  BoardData other(path, shard_, keep_, storage_.memory_max, machine_.renamed, machine_.encoding);
   other.owns_saved_copy_ = false;
   const auto data = other.load(spec);
   if (!data) return data.error();

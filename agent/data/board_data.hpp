@@ -30,10 +30,10 @@ namespace signet {
 /// changed. Large logs and sounds have a DataCache.
 class BoardData {
  public:
-  /// `shard` is "i/N", or "" for all samples; `memory` 0 is a quarter of the board's. `renamed` is
-  /// that of DataFiles.
+  /// `shard` is "i/N", or "" for all samples; `memory` 0 is a quarter of the board's. `renamed` and
+  /// `encoding` are those of DataFiles.
   BoardData(std::string path, std::string shard, KeepRules keep = {}, std::uint64_t memory = 0,
-            std::map<std::string, std::string> renamed = {});
+            std::map<std::string, std::string> renamed = {}, std::string encoding = {});
   BoardData(const BoardData&) = delete;
   BoardData& operator=(const BoardData&) = delete;
 

@@ -32,6 +32,7 @@ std::uint64_t settings_key(const DataSpec& spec, const std::string& shard,
   add(kVersion), add(shard), add(canonical_text(job));
   for (const auto& [name, value] : to_metadata(card)) add(name), add(value);
   for (const auto& [own, other] : machine.renamed) add(own), add(other);
+  if (!machine.encoding.empty()) add(machine.encoding);
   return key;
 }
 

@@ -36,8 +36,7 @@ Source last_changed(const std::vector<Source>& files) {
 InputFit probe_inputs(const AgentConfig& config, const std::string& job, const DataSpec& inputs) {
   const std::string& path = config.data_path_of(job);
   if (path.empty()) return InputFit::NoData;
-  DataFiles files = machine_files();
-  files.renamed = config.renamed;
+  const DataFiles files = config.own_files(machine_files());
   auto sources = find_unlabelled(inputs, {path}, files);
   if (sources && sources->files.empty()) return InputFit::NoData;
   if (sources) std::erase_if(sources->files, [](const Source& file) { return file.is_rotated; });
@@ -48,6 +47,8 @@ InputFit probe_inputs(const AgentConfig& config, const std::string& job, const D
   if (read) return InputFit::NoData;
   const Cause cause = read.error().cause;
   if (cause == Cause::ColumnNotInHeader || cause == Cause::WrongInputShape) return InputFit::Lacks;
+  if (cause == Cause::InvalidText && read.error().kind == ErrorKind::Mismatch)
+    return InputFit::Lacks;
   const bool is_empty = read.error().kind == ErrorKind::Missing || cause == Cause::EmptyTable ||
                         cause == Cause::NoSamples;
   return is_empty ? InputFit::NoData : InputFit::Unknown;

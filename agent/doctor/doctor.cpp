@@ -30,6 +30,7 @@
 #include "core/platform/net/keys.hpp"
 #include "core/platform/process/environment.hpp"
 #include "core/platform/process/process.hpp"
+#include "core/input/reading.hpp"
 
 namespace signet {
 
@@ -149,11 +150,12 @@ Finding look_at_own_data(const CheckContext& context, const std::string& path) {
     };
   };
   const DataFiles machine = machine_files();
-  DataFiles files{watched(machine.read), watched(machine.list), watched(machine.open)};
-  files.renamed = context.config.renamed;
+  DataFiles files = context.config.own_files(
+      {watched(machine.read), watched(machine.list), watched(machine.open)});
   const auto log = std::ranges::find(context.logs, path, &BoardLog::path);
   const bool has_job = log != context.logs.end() && log->use() == PeriodUse::Labels;
-  const DataSpec of_job = has_job ? spec_of_jobs(*log) : DataSpec();
+  const DataSpec of_job = log != context.logs.end() ? spec_of_jobs(*log) : DataSpec();
+  files.encoding = log_encoding(of_job, files);
   Finding finding =
       look_at_data(path, files, context.config.keep.any(),
                    context.config.privacy.epsilon_max.has_value(), has_job ? &of_job : nullptr);

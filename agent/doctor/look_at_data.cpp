@@ -103,6 +103,9 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
     if (!data && data.error().cause == cause && format.has_columns())
       return {"data", Finding::Level::Warning, without_remedy(data.error()).message,
               std::string("ignore this warning if the job ") + setting};
+  if (!data && data.error().cause == Cause::InvalidText)
+    return {"data", Finding::Level::Warning, data.error().message,
+            "ignore this warning if the job sets data.encoding, or does not use the column"};
   if (!data && data.error().cause != Cause::NotANumber)
     return problem_of("data", data.error(), ExitCode::Data);
   Finding finding =

@@ -42,8 +42,7 @@ void look_at_job(const ModelCard& card, const std::string& path, const DataFiles
 
 void look_at_intervals(const AgentConfig& config, const std::string& state_folder,
                        Findings& findings) {
-  DataFiles files = plain_files();
-  files.renamed = config.renamed;
+  const DataFiles files = config.own_files(plain_files());
   for (const ModelLabels& model : models_of_board(config, state_folder).in_use()) {
     const auto card = card_from_metadata(model.metadata, nullptr);  // An external model has none.
     if (!card || (card->data.table.interval_ms == 0 && !card->data.table.resamples())) continue;

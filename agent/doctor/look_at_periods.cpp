@@ -69,8 +69,7 @@ void look_at_log(const BoardLog& log, const DataFiles& files, Findings& findings
 
 void look_at_periods(const AgentConfig& config, const std::vector<BoardLog>& logs,
                      Findings& findings) {
-  DataFiles files = plain_files();
-  files.renamed = config.renamed;
+  const DataFiles files = config.own_files(plain_files());
   for (const BoardLog& log : logs)
     if (has_tables(log, files)) look_at_log(log, files, findings);
 }

@@ -7,9 +7,9 @@
 
 namespace signet {
 
-std::string LineSplitter::add(std::string_view bytes) {
+Result<std::string> LineSplitter::add(std::string_view bytes) {
   std::string text, lines;
-  decoder_.append(view_bytes(bytes), text);
+  if (auto decoded = decoder_.append(view_bytes(bytes), text); !decoded) return decoded.error();
   for (const char c : text) {
     if (c == '\0' || (std::exchange(after_return_, c == '\r') && c == '\n')) continue;
     if (c == '\n' || c == '\r') {

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "core/input/bytes/file_text.hpp"
 
@@ -15,8 +16,11 @@ class LineSplitter {
   /// A longer line is replaced by an empty one.
   static constexpr std::size_t kLineBytesMax = std::size_t{1} << 20;
 
-  /// The lines that end in `bytes`.
-  std::string add(std::string_view bytes);
+  /// `encoding` is that of TextDecoder. The lines are in UTF-8.
+  explicit LineSplitter(std::string encoding = "") : decoder_(std::move(encoding)) {}
+
+  /// The lines that end in `bytes`. Fails like TextDecoder.
+  Result<std::string> add(std::string_view bytes);
   /// Number of lines that were too long.
   std::size_t dropped() const { return dropped_; }
 

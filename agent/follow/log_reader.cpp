@@ -7,6 +7,7 @@
 #include "core/base/error.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
+#include "core/input/reading.hpp"
 
 namespace signet {
 namespace {
@@ -55,7 +56,7 @@ void LogReader::warn_once(const std::string& text) {
 
 void LogReader::begin_file(const std::string& path) {
   file_ = path;
-  splitter_ = {};
+  splitter_ = LineSplitter(log_encoding(followed_.spec, followed_.files));
   line_ = 0;
 }
 
@@ -129,7 +130,9 @@ void LogReader::open(const LogFile& file, HeldFile held) {
 
 void LogReader::add_bytes(std::string_view bytes, bool is_old) {
   const std::size_t dropped = splitter_.dropped();
-  lines_ = splitter_.add(bytes);
+  auto lines = splitter_.add(bytes);
+  if (!lines) warn_once(with_place({file_, 1}, lines.error()).message);
+  lines_ = lines ? *std::move(lines) : "";
   taken_ = 0;
   is_current_ = !earlier_bytes_;
   are_old_ = is_old;

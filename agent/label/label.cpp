@@ -103,8 +103,7 @@ ExitCode run_label(const LabelOptions& options, const std::string& service_folde
   const std::string state = is_of_service(options) ? service_folder : service_state_folder();
   auto logs = config ? chosen_logs(options, *config, state) : config.error();
   if (!logs) return refuse(ExitCode::Configuration, logs.error());
-  DataFiles files = machine_files();
-  files.renamed = config->renamed;
+  const DataFiles files = config->own_files(machine_files());
   if (!options.period.empty())
     return add_period(typed_line(options), *std::move(logs), models_of_board(*config, state),
                       files);

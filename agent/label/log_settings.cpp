@@ -1,6 +1,7 @@
 #include "agent/label/log_settings.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <span>
 #include <utility>
@@ -19,6 +20,7 @@
 #include "core/input/table/numbered_columns.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/time_columns.hpp"
+#include "core/base/text.hpp"
 
 namespace signet {
 namespace log_settings_detail {
@@ -60,6 +62,8 @@ Cells columns_of_numbers(const TableStart& start, const DataSpec& spec) {
     if (is_usable && column_content(names[i], cells, spec.series.dates).kind == CellKind::Numbers)
       numbers.push_back(names[i]);
   }
+  // The periods need any column. If none has a valid name, the reading of the rows reports that.
+  if (std::ranges::any_of(numbers, is_utf8)) std::erase_if(numbers, std::not_fn(is_utf8));
   return numbers;
 }
 
@@ -79,7 +83,9 @@ std::string shared_column(const TableStart& start, const std::string& table, Dat
 
 void add_interval(const Source& file, const TableStart& start, DataSpec& spec,
                   const DataFiles& files) {
-  const auto ms = interval_of_long_table(file, files);
+  DataFiles own = files;
+  own.encoding = log_encoding(spec, files);
+  const auto ms = interval_of_long_table(file, own);
   if (!ms || *ms == 0) return;  // The reading of the rows reports an error.
   spec.table.interval_ms = *ms;
   const auto columns = find_reading_columns(start, spec, spec.series.time_columns);
@@ -122,6 +128,7 @@ DataSpec spec_of_jobs(const BoardLog& log) {
   spec.series.group_column = known.series.group_column;
   spec.table.header = known.table.header;
   spec.table.time_from = known.table.time_from;
+  spec.table.encoding = known.table.encoding;
   if (log.use() == PeriodUse::None) return spec;
   if (log.use() == PeriodUse::Labels) {
     spec.normal_class = known.normal_class;

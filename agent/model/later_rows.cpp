@@ -115,8 +115,7 @@ FirstRows LaterRows::first_rows_of(const StoredModel& judge, const FirstRows& ol
 Result<std::vector<FaultAlarm>> LaterRows::alarms_of(StoredModel judge, const Job& job,
                                                      const Dataset& samples,
                                                      std::int64_t after_ms) const {
-  DataFiles files = machine_files();
-  files.renamed = config_->renamed;
+  DataFiles files = config_->own_files(machine_files());
   return LogJudge(std::move(judge.model), job, config_->data_path_of(job.name), std::move(files))
       .alarms(samples, after_ms);
 }

@@ -64,6 +64,7 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
      true},
     {Cause::EmptyTable, "the header is missing"},
     {Cause::NoHeader, "the header is missing"},
+    {Cause::InvalidText, "a name or label has another encoding than data.encoding"},
     {Cause::Truncated, "a file is truncated"},
     {Cause::Damaged, "a file is damaged"},
     {Cause::NoSamples, "there are no samples"},

@@ -33,7 +33,7 @@ struct EvaluateCommand {
   std::optional<std::string> job;
   bool json = false;
   std::optional<std::string> labels = {}, plot = {};
-  PredictOptions alarms = {};  ///< the options for the threshold and the coverage
+  PredictOptions alarms = {};  ///< the options for the threshold, the coverage and the encoding
 };
 
 PredictOptions model_options(const EvaluateCommand& command) {
@@ -45,7 +45,7 @@ PredictOptions model_options(const EvaluateCommand& command) {
 
 /// None if the model has no threshold.
 Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predictor& predictor) {
-  auto threshold = find_threshold(model_options(command), logging_io(), predictor);
+  auto threshold = find_threshold(model_options(command), logging_io(command.alarms.encoding), predictor);
   const DataSpec& spec = predictor.card().data;
   if (!threshold || !command.labels || (*threshold && spec.format == "csv") || is_of_faults(spec))
     return threshold;
@@ -108,7 +108,7 @@ Result<Evaluation> evaluate_with_parts(const EvaluateCommand& command, Predictor
   const bool has_other_labels = command.labels && is_of_faults(predictor.card().data);
   if (!has_other_labels)
     evaluation->worst =
-        find_worst_part(predictor, command.data, machine_files(), !forecasts.empty());
+        find_worst_part(predictor, command.data, files_in_encoding(command.alarms.encoding), !forecasts.empty());
   return evaluation;
 }
 
@@ -122,7 +122,7 @@ ExitCode write_plot(const EvaluateCommand& command, const PlotInput& input) {
 }
 
 ExitCode run_evaluate(const EvaluateCommand& command) {
-  auto model = load_model(model_options(command), logging_io());
+  auto model = load_model(model_options(command), logging_io(command.alarms.encoding));
   if (!model) return failed_with(ExitCode::Configuration, model.error());
   const std::optional<double> coverage = command.alarms.coverage;
   if (const Status usable =
@@ -131,8 +131,8 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
     return failed_with(ExitCode::Configuration, usable.error());
   if (const Status writable = command.plot ? check_writable(*command.plot) : Status(); !writable)
     return failed_with(ExitCode::Configuration, writable.error());
-  const DataFiles files =
-      model->card.forecasts_changes() ? with_kept_pipes(machine_files()) : machine_files();
+  const DataFiles machine = files_in_encoding(command.alarms.encoding);
+  const DataFiles files = model->card.forecasts_changes() ? with_kept_pipes(machine) : machine;
   const auto sources = find_log(input_settings(model->card), command.data, Part::Any, files);
   const auto data = sources ? load_checked(command, model->card, *sources, files) : sources.error();
   if (!data) return failed_with(ExitCode::Data, data.error());
@@ -171,7 +171,8 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
                               .coverage = coverage,
                               .threshold = *threshold,
                               .fixed_threshold = command.alarms.fixed_threshold,
-                              .labels = command.labels});
+                              .labels = command.labels,
+.encoding = command.alarms.encoding});
 }
 
 }  // namespace
@@ -190,6 +191,7 @@ void add_evaluate_command(CommandLine& line) {
                  "Count how often the prediction interval contains the true value; SHARE is the "
                  "intended coverage, such as 0.9");
   command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);
+  command.option("--encoding", threshold->options.encoding, "NAME", kEncodingHelp);
   command.heading("Anomalies");
   command.option("--labels", options->labels, "LABELS",
                  "The true faults: a table of periods, or a column with 0 for a normal row and 1 "

@@ -92,6 +92,7 @@ struct InitOptions {
     if (command.name && !is_name(*command.name))
       append_line(errors, "--name: is " + quoted_text(*command.name) +
                               "; allowed: " + config::name_rule().allowed);
+    check_encoding_option(command.encoding, errors);
     if (interval) read_interval(*interval, command, errors);
     if (label_from) read_label_from(*label_from, command, errors);
     command.window = count_of("--window", window, kRowsMax, errors);
@@ -146,6 +147,9 @@ void add_init_command(CommandLine& line) {
                  "Column that holds the value in a table with one line per reading");
   command.option("--time-from", into.time_from, "TEXT",
                  "Build each row's time from columns, as in '{date} {hour}:00'");
+  command.option("--encoding", into.encoding, "NAME",
+                 "Encoding of tables that have no byte order mark, such as windows-1252 (sets "
+                 "data.encoding); default: UTF-8");
   command.flag("--boards", into.boards,
                "Treat each file or subfolder in DATA as the data of one board");
   command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");

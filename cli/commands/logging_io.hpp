@@ -9,8 +9,8 @@
 namespace signet {
 
 /// For commands that prepare a model as `predict` does, but print no predictions.
-inline PredictIo logging_io() {
-  return {machine_files(), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
+inline PredictIo logging_io(const std::string& encoding = "") {
+  return {files_in_encoding(encoding), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
 }
 
 }  // namespace signet

@@ -10,7 +10,7 @@ namespace signet {
 namespace {
 
 ExitCode run_predict(const PredictOptions& options) {
-  return predict(options, {machine_files(), write_to_reader,
+  return predict(options, {files_in_encoding(options.encoding), write_to_reader,
                            [](const std::string& text) { log_warning("{}", text); },
                            [](const std::string& text) { log_error_lines(text); },
                            wall_clock().utc_ms, wall_clock().offset_ms});

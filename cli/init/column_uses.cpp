@@ -250,6 +250,7 @@ class Chooser {
     if (series && !uses_.times.doubt.empty()) uses_.warnings.push_back(uses_.times.doubt);
     const std::size_t rows = label ? minority_rows(survey_.columns[*label]) : survey_.rows;
     for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
+    if (auto valid = check_cells(); !valid) return valid.error();
     if (!series) choose_logarithms();
     uses_.many_features_matter = label && 5 * rows >= survey_.rows &&
                                  (is_sparse_ || most_features_tell(survey_.columns[*label]));
@@ -276,7 +277,8 @@ class Chooser {
         return mismatch(option, "another option names " + quoted_text(column.name) +
                                     ", too; a column can have only one role");
       if (const std::string why = misfit(column, use); !why.empty())
-        return mismatch(option, "the column " + quoted_text(column.name) + " " + why);
+        return column.invalid_cell.value_or(
+            mismatch(option, "the column " + quoted_text(column.name) + " " + why));
       given_[place] = use;
     }
     return {};
@@ -349,6 +351,22 @@ class Chooser {
     }
     uses_.uses.push_back(reason.empty() ? use : ColumnUse::LeftOut);
     uses_.reasons.push_back(std::move(reason));
+  }
+
+  /// Invalid text must not get into the job, or be the unseen reason why a column is left out. In a
+  /// column of numbers, the trial of the job reports it.
+  Status check_cells() {
+    const bool has_valid_codes = std::ranges::all_of(survey_.missing_codes, is_utf8);
+    for (std::size_t i = 0; i < given_.size(); ++i) {
+      const std::optional<Error>& invalid = survey_.columns[i].invalid_cell;
+      const ColumnUse use = uses_.uses[i];
+      if (!invalid) continue;
+      if (use == ColumnUse::Label || use == ColumnUse::Category || use == ColumnUse::Group ||
+          (!has_valid_codes && survey_.columns[i].has_numbers()))
+        return *invalid;
+      if (use == ColumnUse::LeftOut && !given_[i]) uses_.warnings.push_back(invalid->message);
+    }
+    return {};
   }
 
   bool most_features_tell(const SurveyedColumn& label) const {

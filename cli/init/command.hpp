@@ -16,6 +16,7 @@ namespace signet {
 struct InitCommand {
   std::string data;
   std::optional<std::string> label, group, backbone, name, time_from;
+  std::string encoding;  ///< of the tables; "": UTF-8
   LabelSource label_from = LabelSource::Column;
   std::vector<std::string> targets, ignored;
   SeriesSpec forecast;  ///< has only the steps, if the targets are a forecast

@@ -46,6 +46,7 @@
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet {
 namespace init_detail {
@@ -174,6 +175,8 @@ Result<FoundBoards> find_boards(const InitCommand& command, const DataFiles& fil
 std::string misuse_of(const InitCommand& command, const Format& format) {
   const std::string has = command.data + " has " + std::string(format.items);
   if (command.backbone && format.name != "images") return "--backbone is for photos, but " + has;
+  if (!command.encoding.empty() && !format.has_columns())
+    return "--encoding is for tables, but " + has;
   if (command.faults && !format.has_columns()) return "--faults is for tables, but " + has;
   if (format.file_is_sample && (command.label || command.time_from || !command.targets.empty() ||
                                 command.group || !command.ignored.empty() || command.window > 0 ||
@@ -194,6 +197,8 @@ Result<JobDraft> draft_with_times(InitCommand command, const std::vector<Sources
   command.time_from = times->time_from;
   auto draft = draft_table_job(command, boards, files, findings);
   if (!times->doubt.empty()) findings.warnings.push_back(times->doubt);
+  if (draft && !command.encoding.empty())
+    draft->data.push_back({"encoding", config::toml_text(command.encoding)});
   if (!draft || times->time_from.empty()) return draft;
   draft->data.push_back({"time_from", config::toml_text(times->time_from)});
   findings.lines.push_back("the time of a row is " + printable(times->time_from));
@@ -405,6 +410,9 @@ Result<InitCommand> with_known_file(InitCommand command, const DataFiles& files)
       return Error{ErrorKind::Mismatch, "--known: " + *command.known_file + " has no column " +
                                             quoted_text(name) + "; its columns are " +
                                             names_text(*columns)};
+    if (!is_utf8(*found))
+      return with_place({*command.known_file},
+                        needing_utf8(invalid_text("the column name", *found, "")));
     command.known_in_file.push_back(*found);
   }
   return command;
@@ -426,7 +434,7 @@ ExitCode run_init(const InitCommand& given) {
   auto completed = with_known_file(given, machine_files());
   if (!completed) return tell({}, ExitCode::Data, completed.error().message);
   const InitCommand& command = *completed;
-  const DataFiles& files = machine_files();
+  const DataFiles files = files_in_encoding(command.encoding);
   Findings findings, of_boards;
   const auto found = find_boards(command, files, of_boards);
   if (!found) return tell(findings, ExitCode::Data, found.error().message);

@@ -66,7 +66,8 @@ class StepCorrelation final : public RowSink {
 };
 
 /// Only the downloads of Open-Meteo state an offset and a zone above the header.
-ReadFindings stated_in(const std::string& path, const DataFiles& files) {
+ReadFindings stated_in(const std::string& path, DataFiles files) {
+  files.encoding.clear();
   auto bytes = ByteStream::open(path, files);
   const DataSpec any;
   Reading reading{any, files};

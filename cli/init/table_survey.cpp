@@ -13,6 +13,7 @@
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/table.hpp"
+#include "core/base/error.hpp"
 
 namespace signet {
 namespace table_survey_detail {
@@ -70,16 +71,19 @@ class Collector {
     if (start && start->header.empty()) return {};
     const auto found = start ? find_columns(reading, *start) : start.error();
     if (!found) return found.error();
+    // The job names each column, if only in data.ignore.
+    if (const auto name = std::ranges::find_if_not(start->header, is_utf8);
+        name != start->header.end())
+      return invalid_name(reading, *start, *name);
     survey_.file_starts.push_back(survey_.rows);
     use_columns(*found, begins_with_dates(*start));
     const Status read =
-        table->read_records([&](const CsvRecord& r) { return add(r); }, [] { return Status(); });
+        table->read_records([&](const CsvRecord& r) { return add(reading, r); }, [] { return Status(); });
     return is_full_ ? Status() : read;
   }
 
   /// Repeated names get numbers, and files may differ in letter case, as for features.
   void use_columns(const TableColumns& found, bool keeps_first) {
-    page_ = found.page;
     places_.clear();
     names_.clear();
     std::map<std::string, std::size_t> repetitions, spellings;
@@ -126,7 +130,7 @@ class Collector {
   }
 
   /// An error ends the reading when there are enough rows.
-  Status add(const CsvRecord& record) {
+  Status add(const Reading& reading, const CsvRecord& record) {
     is_full_ = has_enough();
     if (is_full_) return Error{ErrorKind::Full, ""};
     if (!is_row(record.fields)) return {};
@@ -136,9 +140,13 @@ class Collector {
       const std::string_view text = trimmed(record.fields[i]);
       // As in training, "none" is a word, and "None" a missing value.
       if (places_[i] == kNone || (is_missing(text) && text != "none")) continue;
-      std::string& cell = survey_.columns[places_[i]].cells.back();
-      cell = to_utf8(first_characters(text, kCellBytesMax), page_);
-      text_bytes_ += cell.size();
+      SurveyedColumn& column = survey_.columns[places_[i]];
+      column.cells.back() = first_characters(text, kCellBytesMax);
+      text_bytes_ += column.cells.back().size();
+      if (!column.invalid_cell && !is_utf8(text))
+        column.invalid_cell = with_place(
+            {reading.source.path, record.line},
+            invalid_text("column " + quoted_text(column.name) + ":", text, reading.encoding()));
     }
     return {};
   }
@@ -150,7 +158,6 @@ class Collector {
   std::vector<std::size_t> places_;  // in the survey, of this file's columns
   Cells names_;
   std::string first_boards_file_;  // "" while that board is read
-  const CodePage* page_ = nullptr;
   bool is_full_ = false;
 };
 

@@ -29,6 +29,7 @@ struct SurveyedColumn {
   /// A file without this column; "" if there is none. The sensors of a long table need only be in
   /// one file of each board.
   std::string lacking_file = {};
+  std::optional<Error> invalid_cell = {};  ///< the first one that is not valid in the encoding
 
   bool is_partial() const { return !lacking_file.empty(); }
   bool has_numbers() const { return content.kind == CellKind::Numbers; }

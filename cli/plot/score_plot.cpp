@@ -109,7 +109,7 @@ class ScorePlot final : public Plot {
                              sample.is_fault});
     };
     const auto counts = count_alarms(input.predictor, {{}, input.threshold, input.fixed_threshold},
-                                     *input.sources, input.labels, machine_files(), visit);
+                                     *input.sources, input.labels, files_in_encoding(input.encoding), visit);
     if (!counts) return counts.error();
     counts_ = *counts;
     for (ScoredLog& log : logs) logs_.push_back(std::move(log));

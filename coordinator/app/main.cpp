@@ -10,6 +10,7 @@
 #include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
 #include "core/platform/process/restarts.hpp"
+#include "core/platform/process/converters.hpp"
 
 namespace signet {
 
@@ -82,6 +83,7 @@ ExitCode run_coordinator(const CoordinatorOptions& options) {
 
 int main(int argc, char** argv) {
   signet::exit_when_out_of_memory(static_cast<int>(signet::ExitCode::Data));
+  signet::use_converters_of_archive();
   signet::keep_freed_memory();
   signet::raise_descriptor_limit();
   const auto parsed = signet::parse_coordinator_options({argv + 1, argv + argc});

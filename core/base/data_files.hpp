@@ -38,6 +38,8 @@ struct DataFiles {
   OpenFile open = {};  ///< empty: files are read as a whole
   /// Names of columns in these files, with the names that jobs and models have for them.
   std::map<std::string, std::string> renamed = {};
+  /// That of the logs among these files, in place of the job's data.encoding; "": the job's.
+  std::string encoding = {};
   /// Null: one thread, no cache, and no progress bar.
   std::shared_ptr<ReadingAids> aids = {};
   /// The offset of the machine's time zone from UTC at a moment. Empty: the zone is unknown.

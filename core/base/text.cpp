@@ -5,6 +5,24 @@
 #include "core/base/check.hpp"
 
 namespace signet {
+namespace text_detail {
+
+/// The bytes of the UTF-8 character with which `text` begins; 0 if there is none.
+std::size_t character_bytes(std::string_view text) {
+  const auto first = static_cast<unsigned char>(text[0]);
+  if (first < 0x80) return 1;
+  const std::size_t length = first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
+  if (first < 0xC2 || length > text.size() ||
+      !std::ranges::all_of(text.substr(1, length - 1), continues_character))
+    return 0;
+  // These are longer forms than necessary, surrogates, and characters beyond U+10FFFF.
+  const int two = first << 8 | static_cast<unsigned char>(text[1]);
+  const bool is_invalid = (two >= 0xE080 && two < 0xE0A0) || (two >= 0xEDA0 && two < 0xEE00) ||
+                          (two >= 0xF080 && two < 0xF090) || two >= 0xF490;
+  return is_invalid ? 0 : length;
+}
+
+}  // namespace text_detail
 
 bool is_control(char c) {
   const auto byte = static_cast<unsigned char>(c);
@@ -15,6 +33,26 @@ bool continues_character(char c) {
   return (static_cast<unsigned char>(c) & 0xc0U) == 0x80U;
 }
 
+bool is_ascii(std::string_view text) {
+  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
+}
+
+bool is_utf8(std::string_view text) {
+  for (std::size_t bytes = 1; bytes > 0 && !text.empty(); text.remove_prefix(bytes))
+    bytes = text_detail::character_bytes(text);
+  return text.empty();
+}
+
+std::string as_utf8(std::string_view text, std::string_view replacement) {
+  std::string valid;
+  while (!text.empty()) {
+    const std::size_t bytes = text_detail::character_bytes(text);
+    valid += bytes > 0 ? text.substr(0, bytes) : replacement;
+    text.remove_prefix(std::max<std::size_t>(bytes, 1));
+  }
+  return valid;
+}
+
 std::string_view first_characters(std::string_view text, std::size_t bytes_max) {
   if (text.size() <= bytes_max) return text;
   std::size_t end = bytes_max;
@@ -23,7 +61,7 @@ std::string_view first_characters(std::string_view text, std::size_t bytes_max) 
 }
 
 std::string printable(std::string_view text, std::size_t bytes_max) {
-  std::string line(first_characters(text, bytes_max));
+  std::string line = as_utf8(first_characters(text, bytes_max), "?");
   for (std::size_t i = 0; i < line.size(); ++i) {
     if (is_control(line[i])) line[i] = '?';
     // U+0080 to U+009F are control characters as well.

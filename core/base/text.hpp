@@ -15,11 +15,17 @@ bool is_control(char c);
 /// True for the bytes of a UTF-8 character after its first one.
 bool continues_character(char c);
 
+bool is_ascii(std::string_view text);
+bool is_utf8(std::string_view text);
+
+/// `text` with `replacement` for each byte that is no part of a UTF-8 character.
+std::string as_utf8(std::string_view text, std::string_view replacement);
+
 /// The whole UTF-8 characters within the first `bytes_max` bytes of `text`.
 std::string_view first_characters(std::string_view text, std::size_t bytes_max);
 
-/// `text` as one printable line. Control characters become '?'. More than `bytes_max` are truncated
-/// between UTF-8 characters and followed by "...".
+/// `text` as one printable line. Control characters and invalid bytes become '?'. More than
+/// `bytes_max` are truncated between UTF-8 characters and followed by "...".
 std::string printable(std::string_view text, std::size_t bytes_max = 100);
 
 /// printable(text) between single quotes.

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/text.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet {
 
@@ -42,6 +43,11 @@ void parse_number(const char* option, const std::optional<std::string>& text,
   else
     append_line(message, std::string(option) + ": is " + quoted_text(*text) +
                              "; expected a number such as 0.05");
+}
+
+void check_encoding_option(const std::string& name, std::string& message) {
+  if (!name.empty() && !is_known_encoding(name))
+    append_line(message, "--encoding: is " + quoted_text(name) + "; allowed: " + kKnownEncodings);
 }
 
 }  // namespace signet

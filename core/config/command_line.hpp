@@ -22,4 +22,7 @@ void parse_integer(const char* option, const std::optional<std::string>& text,
 void parse_number(const char* option, const std::optional<std::string>& text,
                   std::optional<double>& into, std::string& message);
 
+/// Appends a line to `message` unless the value of --encoding is "" or an encoding of this system.
+void check_encoding_option(const std::string& name, std::string& message);
+
 }  // namespace signet

@@ -70,6 +70,7 @@ std::vector<OptionHelp> help_of_options(const CLI::App& command) {
     const std::string type = option->get_type_name();  // CLI11 appends its checks after a colon.
     if (option->get_expected_max() > 0) help.value = type.substr(0, type.find(':'));
     help.text = option->get_description();
+    if (option->get_group() != CLI::OptionDefaults().get_group()) help.group = option->get_group();
     help.required = option->get_required();
     help.repeats = option->get_expected_max() > 1;
   }

@@ -10,7 +10,6 @@
 #include "core/base/text.hpp"
 #include "core/config/document_text.hpp"
 #include "core/config/text.hpp"
-#include "core/input/bytes/file_text.hpp"
 
 namespace signet::config {
 

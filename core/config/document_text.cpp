@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "core/input/bytes/file_text.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 
 namespace signet::config {
 
@@ -50,8 +52,7 @@ class Walk {
 
   void take_comment() {
     const std::string_view comment = rest().substr(0, rest().find('\n'));
-    if (is_utf8(comment)) return copy(comment.size());
-    for (const char c : comment) out_ += static_cast<unsigned char>(c) < 0x80 ? c : '?';
+    out_ += as_utf8(comment, "?");
     at_ += comment.size();
   }
 
@@ -77,10 +78,10 @@ class Walk {
 }  // namespace document_text_detail
 
 Result<std::string> document_text(std::string_view bytes) {
-  std::string text;
-  TextDecoder().append(view_bytes(bytes), text);
-  if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');
-  return document_text_detail::Walk(std::move(text)).clean();
+  auto text = decoded_text(view_bytes(bytes));
+  if (!text) return with_prefix("1: ", text.error());
+  if (text->find('\n') == std::string::npos) std::ranges::replace(*text, '\r', '\n');
+  return document_text_detail::Walk(*std::move(text)).clean();
 }
 
 }  // namespace signet::config

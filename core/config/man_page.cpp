@@ -49,8 +49,13 @@ std::string option_entry(const OptionHelp& option) {
 
 std::string command_section(const CommandHelp& command) {
   std::string text = ".SS " + roff_text(command.name) + "\n" + roff_text(command.text) + "\n";
-  for (const OptionHelp& option : command.options)
-    if (option.name != "--help" && option.name != "--version") text += option_entry(option);
+  std::string group;
+  for (const OptionHelp& option : command.options) {
+    if (option.name == "--help" || option.name == "--version") continue;
+    if (option.group != group) text += ".PP\n" + roff_text(option.group) + ":\n";
+    group = option.group;
+    text += option_entry(option);
+  }
   return text + ".PP\n.nf\n" + roff_text(command.examples) + "\n.fi\n";
 }
 

@@ -26,12 +26,20 @@ std::string option_row(const OptionHelp& option) {
 }
 
 std::string markdown_section(const std::string& program, const CommandHelp& command) {
-  std::string rows;
-  for (const OptionHelp& option : command.options)
-    if (option.name != "--help" && option.name != "--version") rows += option_row(option);
-  const std::string table = rows.empty() ? "" : "| argument | meaning |\n|---|---|\n" + rows + "\n";
+  std::string tables;
+  const OptionHelp* previous = nullptr;
+  for (const OptionHelp& option : command.options) {
+    if (option.name == "--help" || option.name == "--version") continue;
+    if (previous == nullptr || previous->group != option.group)
+      tables += (previous == nullptr ? "" : "\n") +
+                (option.group.empty() ? "" : option.group + ":\n\n") +
+                "| argument | meaning |\n|---|---|\n";
+    tables += option_row(option);
+    previous = &option;
+  }
+  if (!tables.empty()) tables += "\n";
   return "\n### " + program + " " + command.name + "\n\n" + markdown_text(command.text) + "\n\n" +
-         table + "```text\n" + command.examples + "\n```\n";
+         tables + "```text\n" + command.examples + "\n```\n";
 }
 
 }  // namespace

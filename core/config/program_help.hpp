@@ -10,6 +10,7 @@ struct OptionHelp {
   std::string value;  ///< such as "DIR"; "" for a flag
   std::string text;
   bool required = false, repeats = false;
+  std::string group = {};  ///< the heading above it; "" for the usual options, which come first
 };
 
 struct CommandHelp {

@@ -25,3 +25,7 @@ add_library(signet_input STATIC
 add_library(signet::core_input ALIAS signet_input)
 target_link_libraries(signet_input PUBLIC signet::backbone signet::data signet::sound
   PRIVATE signet::pictures signet::warnings signet::json $<TARGET_NAME_IF_EXISTS:ZLIB::ZLIB>)
+# A user's build needs this package only if it links signet::input (library/CMakeLists.txt).
+if(PROJECT_IS_TOP_LEVEL)
+  target_link_libraries(signet_input PRIVATE signet::utf8proc Iconv::Iconv)
+endif()

@@ -31,6 +31,12 @@ DataSpec spec_of_known(const DataSpec& of_log) {
   return spec;
 }
 
+/// data.encoding is that of logs, whereas this table is a download.
+DataFiles without_encoding(DataFiles files) {
+  files.encoding.clear();
+  return files;
+}
+
 /// The median; 0 for a single value.
 std::int64_t usual_interval_ms(const std::map<std::int64_t, float>& values) {
   std::vector<std::int64_t> intervals;
@@ -82,9 +88,10 @@ Result<std::vector<std::string>> known_table_columns(const std::string& path,
   auto bytes = ByteStream::open(path, files);
   if (!bytes) return bytes.error();
   const DataSpec any;
-  Reading reading{.spec = any, .files = files};
+  const DataFiles own = known_table_detail::without_encoding(files);
+  Reading reading{.spec = any, .files = own};
   const auto start = CsvTable(reading, *bytes).read_start();
-  if (!start) return start.error();
+  if (!start) return needing_utf8(start.error());
   return column_names(start->header, {});
 }
 
@@ -96,7 +103,7 @@ std::pair<std::string, std::string> split_column_unit(const std::string& column)
 
 Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& trained,
                                     const std::string& path, const DataFiles& files) {
-  DataFiles named = files;
+  DataFiles named = known_table_detail::without_encoding(files);
   const auto read_with = [&](const std::string& group_column) -> Result<KnownTable> {
     DataSpec own = known_table_detail::spec_of_known(spec);
     own.series.group_column = group_column;
@@ -122,7 +129,7 @@ Result<KnownTable> KnownTable::read(const DataSpec& spec, const RowTraits& train
     }
   if (!table && table.error().kind == ErrorKind::Mismatch && !spec.series.group_column.empty())
     table = read_with("");
-  if (!table) return table;
+  if (!table) return needing_utf8(table.error());
   if (!table->newest_)
     return error_in(
         {path}, ErrorKind::Mismatch,

@@ -47,7 +47,8 @@ std::vector<DatedTable> read_spans(const DataSpec& spec, const DataFiles& files,
   const DataFiles shortened{[&](const std::string& path) { return read_ends(path, files, lines); },
                             files.list,
                             {},
-                            files.renamed};
+                            files.renamed,
+ files.encoding};
   Reading reading{spec, shortened, {.answers = false, .several = true}};
   std::vector<DatedTable> tables;
   for (const Source& source : sources) {

@@ -86,6 +86,11 @@ struct ReadFindings {
   std::shared_ptr<LogPeriods> periods = {};  ///< null if the pass does not use tables of periods
 };
 
+/// The encoding of logs without a byte order mark; "" is UTF-8.
+inline const std::string& log_encoding(const DataSpec& spec, const DataFiles& files) {
+  return files.encoding.empty() ? spec.table.encoding : files.encoding;
+}
+
 /// One pass over data files. Formats and feature steps change only its findings.
 struct Reading {
   const DataSpec& spec;
@@ -99,6 +104,7 @@ struct Reading {
 
   /// True if there are other files, so that one may be empty.
   bool several() const { return options.several || sources_count > 1; }
+  const std::string& encoding() const { return log_encoding(spec, files); }
   /// Loaded samples need their times for periods, and for the held-out stretches.
   bool wants_times() const {
     return options.wants_times || found.periods != nullptr ||

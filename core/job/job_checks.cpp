@@ -17,6 +17,7 @@
 #include "core/job/result_stops.hpp"
 #include "core/job/rotated_checks.hpp"
 #include "core/model/spec.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet {
 
@@ -153,6 +154,8 @@ void check_formats(const Job& job, Rules& rules) {
 
 void check_tables(const DataSpec& data, Rules& rules) {
   const TableSpec& table = data.table;
+  rules.need(table.encoding.empty() || is_known_encoding(table.encoding), {"data.encoding"},
+             "is " + quoted_text(table.encoding) + "; allowed: " + kKnownEncodings);
   for (const Category& category : table.categories) {
     const auto names = [&](const auto& list) {
       return std::ranges::count(list, category.column) > 0;

@@ -7,5 +7,5 @@ set_source_files_properties(fit.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG
 signet_neon_floats(fit.cpp)
 # A user's build needs these packages only if it links signet::input (library/CMakeLists.txt).
 if(PROJECT_IS_TOP_LEVEL)
-  target_link_libraries(signet_pictures PRIVATE signet::jpeg signet::png signet::webp)
+  target_link_libraries(signet_pictures PRIVATE signet::exif signet::jpeg signet::png signet::webp)
 endif()

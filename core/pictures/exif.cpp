@@ -1,9 +1,15 @@
 #include "core/pictures/exif.hpp"
 
 #include <algorithm>
+#include <climits>
 #include <cstdint>
+#include <memory>
+#include <new>
 #include <optional>
+#include <string>
 #include <string_view>
+
+#include <libexif/exif-data.h>
 
 namespace signet {
 namespace {
@@ -37,42 +43,21 @@ bool has_at(ByteView bytes, std::size_t place, std::string_view text) {
 
 }  // namespace
 
-Orientation exif_orientation(ByteView exif) {
-  constexpr std::uint32_t orientation_tag = 274;
-  const bool big_endian = has_at(exif, 0, "MM");
-  if (!big_endian && !has_at(exif, 0, "II")) return {};
-  const Numbers numbers(exif, big_endian);
-  const std::size_t directory = numbers.at(4, 4).value_or(0);
-  const std::size_t entries = numbers.at(directory, 2).value_or(0);
-  for (std::size_t i = 0; i < entries; ++i) {
-    const std::size_t entry = directory + 2 + 12 * i;
-    const auto tag = numbers.at(entry, 2);
-    if (!tag) return {};
-    if (*tag != orientation_tag) continue;
-    const auto number = static_cast<int>(numbers.at(entry + 8, 2).value_or(1));
-    return {number >= 1 && number <= 8 ? number : 1};
-  }
-  return {};
+Orientation jpeg_orientation(ByteView file) {
+  const std::unique_ptr<ExifData, void (*)(ExifData*)> data(exif_data_new(), exif_data_unref);
+  if (!data) throw std::bad_alloc();
+  exif_data_unset_option(data.get(), EXIF_DATA_OPTION_FOLLOW_SPECIFICATION);  // It adds entries.
+  exif_data_load_data(data.get(), reinterpret_cast<const unsigned char*>(file.data()),
+                      static_cast<unsigned>(std::min<std::size_t>(file.size(), INT_MAX)));
+  const ExifEntry* entry = exif_content_get_entry(data->ifd[EXIF_IFD_0], EXIF_TAG_ORIENTATION);
+  if (entry == nullptr || entry->data == nullptr || entry->size < 2) return {};
+  const int number = exif_get_short(entry->data, exif_data_get_byte_order(data.get()));
+  return {number >= 1 && number <= 8 ? number : 1};
 }
 
-ByteView jpeg_exif(ByteView file) {
-  constexpr std::uint32_t app1 = 0xFFE1, start_of_scan = 0xFFDA;
-  const Numbers numbers(file, true);
-  for (std::size_t at = 2; true;) {
-    const auto marker = numbers.at(at, 2), length = numbers.at(at + 2, 2);
-    if (!marker || !length || *marker < 0xFF00 || *marker == start_of_scan || *length < 2)
-      return {};
-    if (*marker == 0xFFFF) {  // a fill byte
-      ++at;
-      continue;
-    }
-    if (*marker == app1 && has_at(file, at + 4, kExifName)) {
-      const ByteView rest = file.subspan(at + 4 + kExifName.size());
-      const std::size_t size = *length - 2 - std::min<std::size_t>(*length - 2, kExifName.size());
-      return rest.first(std::min(rest.size(), size));
-    }
-    at += 2 + *length;
-  }
+Orientation exif_orientation(ByteView exif) {
+  // libexif also takes the segment of a JPEG file alone.
+  return jpeg_orientation(view_bytes(std::string(kExifName) + to_text(exif)));
 }
 
 ByteView png_exif(ByteView file) {

@@ -12,13 +12,13 @@ struct Orientation {
   bool swaps_sides() const { return number >= 5; }
 };
 
-/// The orientation in EXIF data (a TIFF header and its first directory); upright if it is missing
-/// or invalid.
+/// The orientation of a JPEG file, or that in EXIF data, which begin with a TIFF header (libexif).
+/// Upright if it is missing or invalid.
+Orientation jpeg_orientation(ByteView file);
 Orientation exif_orientation(ByteView exif);
 
-/// The EXIF data of a JPEG file (segment APP1), a PNG file (chunk eXIf) or a WebP file (chunk
-/// EXIF); empty if there are none.
-ByteView jpeg_exif(ByteView file);
+/// The EXIF data of a PNG file (chunk eXIf) or a WebP file (chunk EXIF), which libexif does not
+/// find itself; empty if there are none.
 ByteView png_exif(ByteView file);
 ByteView webp_exif(ByteView file);
 

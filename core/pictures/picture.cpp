@@ -33,7 +33,7 @@ bool is_picture(ByteView bytes) {
 Result<std::vector<std::uint8_t>> read_picture(ByteView bytes, const std::string& file,
                                                const PictureForm& form) {
   if (is_jpeg(bytes)) {
-    const Orientation turned = exif_orientation(jpeg_exif(bytes));
+    const Orientation turned = jpeg_orientation(bytes);
     const auto pixels = decode_jpeg(bytes, file, form_before(form, turned));
     if (!pixels) return pixels.error();
     return fit(*pixels, turned, form);

@@ -6,7 +6,7 @@ add_library(signet_platform STATIC
   files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp files/process_lock.cpp
   net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/own_addresses.cpp
   net/reach.cpp
-  process/control_group.cpp
+  process/control_group.cpp process/converters.cpp
   process/last_line.cpp process/open_files.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
   process/out_of_memory.cpp process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp
   threads/team.cpp threads/waker.cpp threads/worker.cpp
@@ -15,7 +15,7 @@ add_library(signet_platform STATIC
 add_library(signet::platform ALIAS signet_platform)
 target_link_libraries(signet_platform
   PUBLIC signet::base signet::spdlog Threads::Threads  # log.hpp formats with fmt, which spdlog brings.
-  PRIVATE signet::warnings PkgConfig::SODIUM PkgConfig::ZMQ)
+  PRIVATE signet::warnings PkgConfig::SODIUM PkgConfig::ZMQ $<TARGET_NAME_IF_EXISTS:Iconv::Iconv>)
 if(LINUX)
   target_sources(signet_platform PRIVATE linux/access_lists.cpp linux/ram_files.cpp linux/users.cpp)  # for the agent
   target_link_libraries(signet_platform PRIVATE PkgConfig::SYSTEMD)
@@ -53,6 +53,7 @@ add_library(signet::start ALIAS signet_start)
 # Starts the programs of the archive. Only the presets for packages build it.
 if(LINUX)
   add_executable(signet_launcher linux/launcher.cpp)
+  target_include_directories(signet_launcher PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(signet_launcher PRIVATE signet::options signet::warnings)
   target_link_options(signet_launcher PRIVATE -static -s)
   set_target_properties(signet_launcher PROPERTIES EXCLUDE_FROM_ALL $<NOT:$<BOOL:${SIGNET_BUNDLED}>>

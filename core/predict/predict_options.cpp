@@ -39,6 +39,7 @@ Result<PredictOptions> checked(const PredictArguments& arguments) {
       "--coverage", arguments.coverage, errors,
       [](double share) { return share >= kCoverageMin && share <= kCoverageMax; },
       "a share from 50% to 99%, such as 80% or 0.8");
+  check_encoding_option(options.encoding, errors);
   if (!errors.empty()) return Error{ErrorKind::Malformed, errors};
   return options;
 }

@@ -21,6 +21,10 @@ inline constexpr const char* kNormalHelp =
 inline constexpr const char* kCoverageHelp =
     "Add prediction intervals that contain this share of the true values, such as 80%";
 
+inline constexpr const char* kEncodingHelp =
+    "Encoding of logs that have no byte order mark, such as windows-1252; default: the model's "
+    "data.encoding, or else UTF-8";
+
 /// The options as texts, before they are checked.
 struct PredictArguments {
   PredictOptions options;
@@ -51,6 +55,7 @@ inline CommandOptions add_predict(CommandParser& parser, PredictArguments& into)
   predict.option("--false-alarms", into.false_alarms, "SHARE", kFalseAlarmsHelp);
   predict.flag("--fixed-threshold", options.fixed_threshold, kFixedThresholdHelp);
   predict.option("--normal", options.normal, "FILE", kNormalHelp);
+  predict.option("--encoding", options.encoding, "NAME", kEncodingHelp);
   predict.option("--job", options.job, "JOB", "Job file, for models without layer metadata");
   return predict;
 }

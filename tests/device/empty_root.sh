@@ -60,6 +60,16 @@ expect_useful() { # MODEL
   [[ $(tail -n 2 "$logs/predict" | grep -oE 'empty|occupied' | xargs) == 'empty occupied' ]] || fail "$1 predicts wrongly"
 }
 
+# The module of EUC-JP needs a library beside it.
+test_encodings() {
+  local encoding name
+  for encoding in windows-1252:Gerät utf-16le:Gerät euc-jp:状態; do
+    name=${encoding#*:} encoding=${encoding%:*}
+    sed "1s/state/$name/" "$system$home/room.csv" | iconv -f utf-8 -t "$encoding" | install -m 644 /dev/stdin "$system$home/other.csv"
+    run signet init other.csv --label "$name" --encoding "$encoding" >"$logs/encoding" 2>&1 || fail "a log in $encoding cannot be read"
+  done
+}
+
 answers() { run signet status >/dev/null 2>&1; }
 
 join_board() { # NAME ADDRESS [SECONDS]
@@ -126,6 +136,7 @@ test_certificates() {
 ip link set lo up
 unpack
 test_simulation
+test_encodings
 test_fleet
 test_preloaded_library
 test_moved_program

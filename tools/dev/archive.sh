@@ -86,6 +86,12 @@ add_licences() { # ARCH FOLDER
   cp -RL /usr/share/common-licenses "$2/licenses/"
 }
 
+# The modules with which the C library converts text for data.encoding. It ignores their cache outside its own folder.
+add_converters() { # ARCH FOLDER
+  cp -RL "$(libraries_folder "$1")/gconv" "$2/lib/" || fail "the sysroot of $1 has no modules for iconv"
+  rm -f "$2/lib/gconv/gconv-modules.cache"
+}
+
 # See core/platform/linux/launcher.cpp. The libraries in /etc/ld.so.preload are made for the system's C library, and
 # 32-bit Raspberry Pi OS names one there. The loader gets a path of the same length that cannot exist.
 add_launchers() { # ARCH FOLDER
@@ -128,6 +134,7 @@ make_archive() ( # ARCH VERSION
   lay_out_archive "$1" "$work/$name"
   add_libraries "$1" "$work/$name"
   add_licences "$1" "$work/$name"
+  add_converters "$1" "$work/$name"
   add_launchers "$1" "$work/$name"
   say "$2 for $1" >"$work/$name/VERSION"
   : >"$work/$name/FILES"

@@ -4,7 +4,7 @@
 
 readonly conda_home=$root/build/conda-forge
 readonly conda_packages=(gxx gcc cmake 'eigen>=5' 'catch2>=3' cli11 cppzmq flatbuffers fmt 'spdlog>=1.15' nlohmann_json tomlplusplus
-  zeromq libsodium libsqlite zlib libjpeg-turbo libpng libwebp-base libsndfile soxr xxhash)
+  zeromq libsodium libsqlite zlib libjpeg-turbo libpng libwebp-base libexif libsndfile soxr libutf8proc xxhash)
 
 # The remaining libraries are this system's, whose folders the compiler of conda-forge does not search.
 link_system_libraries() {

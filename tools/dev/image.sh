@@ -150,6 +150,15 @@ join_from_outside() {
     in_podman podman run --rm -i --network host localhost/signet-agent join - <"$image_work/token"
 }
 
+# `signet init` finds the label only if the image can convert its name.
+image_converts() {
+  LC_ALL=C awk 'BEGIN { print "co2,Ger\344t"; for (i = 0; i < 100; i++) print 450 + i % 2 * 400 + i % 7 * 10 "," (i % 2 ? "on" : "off") }' \
+    >"$image_work/western.csv"
+  chmod 644 "$image_work/western.csv"
+  in_podman podman run --rm --network none -v "$image_work/western.csv:/western.csv:ro" --entrypoint signet \
+    localhost/signet-coordinator init /western.csv --label Gerät --encoding windows-1252
+}
+
 stop_of() { # SERVICE -> its exit code
   in_podman podman stop -t 60 "$(container "$1")" >/dev/null
   in_podman podman inspect --format '{{.State.ExitCode}}' "$(container "$1")"
@@ -183,6 +192,7 @@ test_images() { # ARCH
     ln -s "$root/build/images/$name-$1.tar" "$image_work/signet-test/$name-amd64.tar"
     image_line 2 "$name" || image_fail "$1" "they cannot be loaded"
   done
+  image_converts >>"$image_work/compose.log" 2>&1 || image_fail "$1" "a log in Windows-1252 cannot be read"
   sed 's/"7300:7300"/"127.0.0.1::7300"/; s/^name: .*/name: signet-test/' "$root/build/images/compose.yaml" \
     >"$image_work/signet-test/compose.yaml"
   cp "$root"/build/digits/{train,test}.csv "$image_work/signet-test/"

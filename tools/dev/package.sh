@@ -11,6 +11,7 @@ readonly exposure_max=15
 readonly allowed_libraries='
 libc6        2.36
 libcivetweb1 1.15
+libexif12    0.6.24
 libgcc-s1    12.2.0
 libmosquitto1 2.0.11
 libqrencode4 4.1.1

@@ -24,8 +24,10 @@ build zlib1g-dev               compressed data sets
 build libjpeg-dev              pictures: JPEG
 build libpng-dev               pictures: PNG
 build libwebp-dev              pictures: WebP
+build libexif-dev              their orientation
 build libsndfile1-dev          sound files
 build libsoxr-dev              their sample rates
+build libutf8proc-dev          names whose letters have separate accents
 build libxxhash-dev            digests of replicas
 build nlohmann-json3-dev       JSON reports
 build libprotozero-dev         ONNX files

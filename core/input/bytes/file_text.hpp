@@ -1,45 +1,62 @@
+// Text is UTF-8, unless a byte order mark or the user names another encoding. Nothing is guessed.
 #pragma once
 
-#include <optional>
+#include <cstddef>
+#include <memory>
 #include <string>
 #include <string_view>
-#include <vector>
+#include <utility>
 
 #include "core/base/bytes.hpp"
+#include "core/base/result.hpp"
 
 namespace signet {
 
-/// Converts a text that arrives in pieces to UTF-8 without a byte order mark. UTF-16, as some
-/// spreadsheets save it, is detected in the first piece: by its mark, or by zero bytes between
-/// ASCII characters.
+/// Converts a text that arrives in pieces to UTF-8 without a byte order mark (iconv).
+///
+/// Bytes that are invalid in the encoding stay invalid in the result. They matter only where the
+/// text is used, and is_utf8() finds them there.
 class TextDecoder {
  public:
-  void append(ByteView piece, std::string& text);
-  bool is_utf16() const { return low_byte_.has_value(); }
+  /// `encoding` holds for a text without a byte order mark; "" is UTF-8.
+  explicit TextDecoder(std::string encoding = "") : encoding_(std::move(encoding)) {}
+
+  /// An empty piece ends the text. Fails with Malformed for UTF-16 that nothing declares, and with
+  /// Mismatch if the system lacks the encoding; all later calls then fail too.
+  Status append(ByteView piece, std::string& text);
+  /// The bytes of an ASCII character.
+  std::size_t unit_bytes() const { return unit_bytes_; }
 
  private:
+  Status begin();
+  void convert(bool is_last, std::string& text);
+
+  std::string encoding_;
+  std::shared_ptr<void> converter_;  // null for UTF-8
+  std::string rest_;                 // an incomplete character or mark
+  std::size_t unit_bytes_ = 1;
   bool begun_ = false;
-  std::optional<std::size_t> low_byte_;  // its position in a unit of UTF-16
-  std::string rest_;                     // an incomplete character
+  Status status_;
 };
+
+/// A whole text that only its byte order mark declares, in UTF-8. Fails like TextDecoder.
+Result<std::string> decoded_text(ByteView bytes);
+
+/// True if this system can convert from the encoding with this name.
+bool is_known_encoding(std::string_view name);
+/// The same for people, after "allowed: ".
+inline constexpr const char* kKnownEncodings =
+    "a name that `iconv -l` lists, such as windows-1252 or utf-16le";
+
+/// The error for a `text` of a log that is not valid in its `encoding` ("": UTF-8), with both
+/// remedies. `what` is such as "the label".
+Error invalid_text(std::string_view what, std::string_view text, const std::string& encoding);
+
+/// The same error for a file whose encoding cannot be declared.
+Error needing_utf8(Error error);
 
 /// `text` without spaces and line breaks at its ends, including invisible ones and byte order
 /// marks.
 std::string_view trimmed(std::string_view text);
-
-/// An 8-bit encoding of programs without Unicode.
-struct CodePage;
-
-bool is_utf8(std::string_view text);
-
-/// The encoding in which `texts` contain all of `wanted`. If none or several do, the usual one of
-/// Western Europe. Null if all texts are UTF-8.
-const CodePage* find_code_page(const std::vector<std::string_view>& texts,
-                               const std::vector<std::string>& wanted);
-
-std::string_view name_of(const CodePage& page);
-
-/// `text` as UTF-8. Does not change it if `page` is null or the text is already UTF-8.
-std::string to_utf8(std::string_view text, const CodePage* page);
 
 }  // namespace signet

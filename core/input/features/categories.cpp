@@ -73,7 +73,7 @@ class Vocabulary {
   bool is_flag() const { return category_.words.size() == 1; }
 
   static std::string word_of(std::string_view cell) {
-    return plain_word(composed(trimmed(to_utf8(cell, find_code_page({cell}, {})))));
+    return plain_word(composed(trimmed(cell)));
   }
 
   std::int32_t number_of(std::string_view cell) const {

@@ -48,6 +48,11 @@ class LabelStep final : public RowFilter {
                       source_ == LabelSource::File ? "name the file after its class"
                                                    : "put the file in a folder named after its "
                                                      "class, and include that folder in the path");
+    if (source_ != LabelSource::Column && !is_utf8(of_path_))
+      return error_in({file_}, ErrorKind::Mismatch,
+                      "the label " + quoted_text(of_path_) + " in the path is not valid UTF-8",
+                      source_ == LabelSource::File ? "rename the file" : "rename the folder",
+                      Cause::UnknownClass);
     return RowFilter::begin(layout);
   }
 
@@ -123,13 +128,7 @@ class LabelStep final : public RowFilter {
                                [&](const std::string& name) { return name.starts_with(text); });
   }
 
-  /// The label in composed UTF-8, because systems encode texts differently.
-  std::string name_of_label(std::string_view text) const {
-    if (is_utf8(text)) return composed(trimmed(text));
-    for (const std::string& name : spec().class_names)
-      if (to_utf8(text, find_code_page({text}, {name})) == name) return composed(name);
-    return composed(trimmed(to_utf8(text, find_code_page({text}, {}))));
-  }
+  static std::string name_of_label(std::string_view text) { return composed(trimmed(text)); }
 
   std::optional<std::int32_t> number_of(std::string_view text) {
     const bool is_cell = column_ > 0;

@@ -16,9 +16,7 @@ std::int64_t ms_between(const WrittenTime& start, const WrittenTime& end) {
 }
 
 std::string group_name(std::string_view row_group) {
-  const std::string text = is_utf8(row_group) ? std::string(row_group)
-                                              : to_utf8(row_group, find_code_page({row_group}, {}));
-  const std::string_view name = trimmed(text);
+  const std::string_view name = trimmed(row_group);
   return name.empty() ? "(empty)" : printable(name, name.size());
 }
 

@@ -29,18 +29,6 @@ struct Line {
   std::optional<Error> problem = {};
 };
 
-/// Each line may come from another program.
-std::string utf8_text(ByteView bytes) {
-  std::string decoded, text;
-  TextDecoder().append(bytes, decoded);
-  for (std::string_view rest = decoded; !rest.empty();) {
-    const std::string_view line = rest.substr(0, std::min(rest.find('\n'), rest.size() - 1) + 1);
-    text += to_utf8(line, find_code_page({line}, {}));
-    rest.remove_prefix(line.size());
-  }
-  return text;
-}
-
 /// Leaves out lines without any text.
 std::vector<Line> split_lines(const std::string& text, char separator) {
   CsvReader reader(separator, "");
@@ -138,6 +126,10 @@ class Parser {
         *place = static_cast<std::size_t>(std::ranges::find(table_.columns, name) -
                                           table_.columns.begin());
     }
+    // Without its column of groups, each period would hold for all groups.
+    if (const auto invalid = std::ranges::find_if_not(header.cells, is_utf8);
+        invalid != header.cells.end() && group_ == kNone && !is_ascii(group))
+      return needing_utf8(invalid_text("the column name", *invalid, ""));
     width_ = 1 + std::max({from_, to_, label_, group_ == kNone ? 0 : group_});
     return {};
   }
@@ -181,6 +173,9 @@ class Parser {
     if (std::ranges::any_of(line.cells, [this](const auto& cell) { return hides_line(cell); }))
       return make_error(ErrorKind::Malformed, "a quote in this line also encloses the next period",
                         "close the quote, or remove it");
+    for (const auto& [what, column] : {std::pair("the label", label_), {"the group", group_}})
+      if (column != kNone && !is_utf8(line.cells[column]))
+        return needing_utf8(invalid_text(what, line.cells[column], ""));
     return {};
   }
 
@@ -240,7 +235,13 @@ Result<PeriodTable> parse_period_table(ByteView bytes, const std::string& path,
   if (const auto kind = other_kind_of_file(to_text(bytes)))
     return other_file(path, "is " + std::string(kind->name),
                       "save it as CSV with the columns from, to and label");
-  PeriodTable table{.path = path, .text = utf8_text(bytes)};
+  auto text = decoded_text(bytes);
+  if (!text) {
+    Error error = with_place({path, 1}, text.error());
+    error.cause = Cause::UnreadablePeriods;
+    return error;
+  }
+  PeriodTable table{.path = path, .text = *std::move(text)};
   for (const char separator : {',', ';', '\t', '|'}) {
     const std::vector<Line> lines = split_lines(table.text, separator);
     const auto header = std::ranges::find_if(lines, is_header);

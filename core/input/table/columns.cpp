@@ -53,6 +53,7 @@ class ColumnFinder {
     if (!has_row && start_.is_whole) return std::move(columns_);
     look_at_cells();
     if (spec_.feature_columns.empty()) choose_features();
+    if (auto done = check_names(); !done) return done.error();
     if (auto done = choose_times(); !done) return done.error();
     if (auto done = take_units(); !done) return done.error();
     if (columns_.features.empty() && derived_.empty())
@@ -83,10 +84,6 @@ class ColumnFinder {
 
   Status find_names() {
     Cells wanted = wanted_columns(reading_), ignored = spec_.ignored_columns;
-    columns_.page = find_code_page({start_.header.begin(), start_.header.end()}, wanted);
-    if (columns_.page != nullptr)
-      reading_.remark("the column names are read as " + std::string(name_of(*columns_.page)) +
-                      "; if they look wrong, save the file as UTF-8");
     names_ = column_names(start_.header, wanted);
     if (auto done = add_row_names(); !done) return done;
     ignored.insert(ignored.end(), spec_.target_columns.begin(), spec_.target_columns.end());
@@ -210,6 +207,20 @@ class ColumnFinder {
     return std::ranges::count(spec_.target_columns, names_[column]) > 0;
   }
 
+  /// The names of the features reach the coordinator and the model.
+  Status check_names() const {
+    const auto invalid = std::ranges::find_if_not(columns_.features, is_utf8);
+    return invalid == columns_.features.end() ? Status() : invalid_name(reading_, start_, *invalid);
+  }
+
+  Error invalid_unit(const std::string& unit) const {
+    const auto first = std::ranges::find_if(start_.below, [&](const TableLine& line) {
+      return std::ranges::any_of(line.cells, [&](const auto& cell) { return cell.ends_with(unit); });
+    });
+    return with_place({start_.file, first != start_.below.end() ? first->number : 0},
+                      invalid_text("the unit", unit, reading_.encoding()));
+  }
+
   /// A column must have one unit in all files and in a model, except for its prefix.
   Status take_units() {
     for (TableColumn& column : columns_.all) {
@@ -220,8 +231,8 @@ class ColumnFinder {
       if (has_independent_rows(spec_) && start_.below.size() < 2 &&
           !reading_.found.units.contains(column.name))
         continue;
-      const std::string written = column.unit.value_or("");
-      const std::string unit = to_utf8(written, find_code_page({written}, {}));
+      const std::string unit = column.unit.value_or("");
+      if (!is_utf8(unit)) return invalid_unit(unit);
       const std::string& first = reading_.found.units.try_emplace(column.name, unit).first->second;
       const bool of_model = reading_.options.trained != nullptr &&
                             reading_.options.trained->rows.units.contains(column.name);

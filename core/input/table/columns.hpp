@@ -34,7 +34,6 @@ struct TableColumns {
   std::vector<std::size_t> times;  ///< date and time of day, or one column with both, if needed
   bool needs_times = true;         ///< false: they are only passed on
   std::optional<std::size_t> group;
-  const CodePage* page = nullptr;  ///< encoding of the texts
 };
 
 /// Gives the columns their roles by the job and the first rows, and adds a remark for each guess.
@@ -42,7 +41,7 @@ struct TableColumns {
 /// model takes just the others.
 ///
 /// Fails with Mismatch (a column of the job is missing or repeated, or no feature is left) or
-/// Malformed (rows are longer than the header).
+/// Malformed (rows are longer than the header, or the name or unit of an input is invalid text).
 Result<TableColumns> find_columns(Reading& reading, const TableStart& start);
 
 }  // namespace signet

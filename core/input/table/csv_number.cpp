@@ -90,7 +90,7 @@ std::optional<double> parse_written(std::string_view field) {
     return std::nullopt;
   std::string text(field);
   replace_all(text, "\xE2\x88\x92", "-");  // minus sign U+2212
-  for (const char* space : {"\xC2\xA0", "\xE2\x80\xAF", "\xE2\x80\x89", "\xA0"})
+  for (const char* space : {"\xC2\xA0", "\xE2\x80\xAF", "\xE2\x80\x89"})
     replace_all(text, space, " ");  // non-breaking spaces
   auto plain = with_point(text);
   if (!plain) return std::nullopt;

@@ -40,6 +40,7 @@ CsvTable::CsvTable(Reading& reading, ByteStream& bytes, Cells wanted)
     : reading_(reading),
       bytes_(bytes),
       wanted_(wanted.empty() ? Cells(reading.options.named_columns) : std::move(wanted)),
+      decoder_(reading.encoding()),
       growing_(reading.options.selection.is_growing && !bytes.is_compressed() &&
                reading.options.selection.is_growing(bytes.name())) {}
 
@@ -47,8 +48,8 @@ Status CsvTable::read_piece() {
   const auto piece = bytes_.next();
   if (!piece) return piece.error();
   ended_ = piece->empty();
-  decoder_.append(*piece, text_);
-  return {};
+  const Status decoded = decoder_.append(*piece, text_);
+  return decoded ? decoded : with_place({bytes_.name(), 1}, decoded.error());
 }
 
 /// Returns true if there are enough lines.
@@ -256,7 +257,7 @@ Status CsvTable::read_first_lines() {
   // A row has a line break, and at least one byte for each column.
   const auto breaks = static_cast<std::uint64_t>(
       std::max(std::ranges::count(text_, '\n'), std::ranges::count(text_, '\r')));
-  const std::uint64_t size = bytes_.expected() / (decoder_.is_utf16() ? 2 : 1);
+  const std::uint64_t size = bytes_.expected() / decoder_.unit_bytes();
   rows_expected_ =
       std::min(size * breaks / (text_.size() + 1) * 51 / 50, size / (usual_width(lines_) + 1)) + 1;
   return {};
@@ -358,8 +359,9 @@ Status CsvTable::take_json_header(TableStart& start) {
 
 Result<TableStart> CsvTable::read_start() {
   auto start = find_start();
-  if (start)
-    if (auto begun = times_.begin(reading_, *start); !begun) return begun.error();
+  if (!start) return start;
+  if (auto valid = check_encoding(reading_, *start, wanted_); !valid) return valid.error();
+  if (auto begun = times_.begin(reading_, *start); !begun) return begun.error();
   return start;
 }
 

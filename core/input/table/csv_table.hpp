@@ -14,7 +14,7 @@
 
 namespace signet {
 
-/// A file or pipe of CSV or JSON lines as it is written, in any encoding. It keeps one piece in
+/// A file or pipe of CSV or JSON lines as it is written, in Reading::encoding(). It keeps one piece in
 /// memory. It skips the repeated rows of Reading::source.
 class CsvTable final : public Table {
  public:

@@ -1,6 +1,7 @@
 #include "core/input/table/header.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <tuple>
@@ -11,6 +12,9 @@
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/written_time.hpp"
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
+#include "core/data/settings/time_pattern.hpp"
 
 namespace signet {
 namespace {
@@ -94,13 +98,11 @@ void rename_columns(const DataFiles& files, Cells& header) {
 }
 
 Cells column_names(const Cells& header, const Cells& wanted) {
-  const CodePage* page = find_code_page({header.begin(), header.end()}, wanted);
   const std::set<std::string> known(wanted.begin(), wanted.end());
   std::map<std::string, std::size_t> counts;
   Cells names;
   for (const std::string& cell : header) {
-    std::string name = to_utf8(cell, page);
-    if (!known.contains(name)) name = composed(trimmed(name));
+    std::string name = known.contains(cell) ? cell : composed(trimmed(cell));
     // NumPy writes the header as a comment.
     if (names.empty() && name.starts_with('#') && !known.contains(name))
       if (std::string rest(trimmed(name.substr(1))); known.contains(rest)) name = std::move(rest);
@@ -112,6 +114,35 @@ Cells column_names(const Cells& header, const Cells& wanted) {
   }
   spell_as(wanted, names);
   return names;
+}
+
+bool may_be_garbled(const std::string& name, const DataFiles& files) {
+  return !is_ascii(name) || std::ranges::any_of(files.renamed, [&](const auto& entry) {
+    const auto& [own, other] = entry;
+    return !is_ascii(own) && (name == other || name.starts_with(other + "."));
+  });
+}
+
+Error invalid_name(const Reading& reading, const TableStart& start, std::string_view name) {
+  return with_place(start.place(), invalid_text("the column name", name, reading.encoding()));
+}
+
+Status check_encoding(const Reading& reading, const TableStart& start, Cells wanted) {
+  const auto invalid = std::ranges::find_if_not(start.header, is_utf8);
+  if (invalid == start.header.end()) return {};
+  std::ranges::copy(wanted_columns(reading), std::back_inserter(wanted));
+  if (const auto pattern = TimePattern::parse(reading.spec.table.time_from))
+    for (const TimePattern::Part& part : pattern->parts) wanted.push_back(part.column);
+  const Cells names = column_names(start.header, wanted);
+  const auto absent = std::ranges::find_if(wanted, [&](const std::string& name) {
+    return may_be_garbled(name, reading.files) && std::ranges::count(names, name) == 0;
+  });
+  if (absent == wanted.end()) return {};
+  Error error = invalid_name(reading, start, *invalid);
+  error.kind = ErrorKind::Mismatch;
+  // Only this cause may leave a board in a private job.
+  if (has_independent_rows(reading.spec)) error.cause = Cause::ColumnNotInHeader;
+  return error;
 }
 
 std::optional<std::size_t> line_with(const Cells& wanted, std::span<const TableLine> lines) {

@@ -39,11 +39,21 @@ struct TableStart {
 /// The columns that a table must have.
 Cells wanted_columns(const Reading& reading);
 
-/// Replaces the names that files.renamed has, in any letter case and encoding.
+/// Replaces the names that files.renamed has, in any letter case.
 void rename_columns(const DataFiles& files, Cells& header);
 
-/// The cells of a header in UTF-8, with the spelling of `wanted`.
+/// The cells of a header, with the spelling of `wanted`.
 Cells column_names(const Cells& header, const Cells& wanted);
+
+/// True if invalid bytes may be the reason why a table seems to lack the job's column `name`.
+bool may_be_garbled(const std::string& name, const DataFiles& files);
+
+/// The error for a `name` in the header that is not valid in the log's encoding.
+Error invalid_name(const Reading& reading, const TableStart& start, std::string_view name);
+
+/// Fails with Mismatch if the header has an invalid name, which may be that of an absent column of
+/// the job or of `wanted`.
+Status check_encoding(const Reading& reading, const TableStart& start, Cells wanted);
 
 /// The first line that has all `wanted` names, if there are any. A row with a time does not count,
 /// because the rows of a long table have such names too.

@@ -229,6 +229,15 @@ class IntervalTable final : public Table {
                     "export fewer sensors, or correct data.sensor_column");
   }
 
+  /// False if a sensor whose name has invalid bytes cannot be one that the job still lacks.
+  bool may_use_garbled_sensor() const {
+    return spec_.feature_columns.empty() || std::ranges::any_of(named_, [&](const auto& name) {
+             const auto seen = reading_.found.sensors.find(name);
+             return may_be_garbled(name, reading_.files) &&
+                    (seen == reading_.found.sensors.end() || !seen->second);
+           });
+  }
+
   Result<Place> sensor_of(const std::string& written) {
     if (const auto known = spellings_.find(written); known != spellings_.end())
       return known->second;
@@ -236,9 +245,7 @@ class IntervalTable final : public Table {
     rename_columns(reading_.files, names);
     if (names[0] == written && named_index_.find(written) == nullptr)
       names[0] = with_topic_renamed(reading_.files, written);
-    // column_names() takes time for each name of the job, so it only gets them to find a code page.
-    if (named_index_.find(names[0]) == nullptr)
-      names = is_utf8(names[0]) ? column_names(names, {}) : column_names(names, named_);
+    if (named_index_.find(names[0]) == nullptr) names = column_names(names, {});
     note_sensor(names[0]);
     auto place = place_of(names[0]);
     if (place && spellings_.size() < 2 * kSensorsMax) spellings_.emplace(written, *place);
@@ -355,6 +362,8 @@ class IntervalTable final : public Table {
       if (!record.fields[column].empty()) add_cell(column, sensor);
     if (columns_.is_long()) {
       const std::string written = columns_.sensor_of(record.fields);
+      if (!is_utf8(written) && may_use_garbled_sensor())
+        return leave_out(record, invalid_text("the sensor", written, reading_.encoding()));
       const auto sensor = sensor_of(written);
       if (!sensor) return sensor.error();
       if (*sensor) add_cell(columns_.value, **sensor);
@@ -383,6 +392,7 @@ class IntervalTable final : public Table {
       return {};
     }
     const std::string_view unit = quantity ? quantity->unit : "";
+    if (!is_utf8(unit)) return invalid_text("the unit", unit, reading_.encoding());
     if (!sensor.unit) sensor.unit = unit;
     const auto factor = quantity ? unit_factor(unit, *sensor.unit) : std::optional(1.0);
     if (!factor)

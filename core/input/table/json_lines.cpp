@@ -123,6 +123,18 @@ class Flattener final : public Json::json_sax_t {
 /// object.
 std::optional<Error> flatten_json(std::string_view json, std::string_view root,
                                   const StoreJsonValue& store) {
+  if (!is_utf8(json)) {
+    // The parser would refuse the line even if no job uses the invalid bytes. U+FFFF, which is no
+    // character, takes them past it.
+    const auto restored = [](std::string text) {
+      replace_all(text, "\uFFFF", "\xFF");
+      return text;
+    };
+    return flatten_json(as_utf8(json, "\uFFFF"), root,
+                        [&](const std::string& name, std::string_view value) {
+                          return store(restored(name), restored(std::string(value)));
+                        });
+  }
   Flattener flattener(root, store);
   if (walk_json(json, flattener)) return std::nullopt;
   return flattener.problem.value_or(make_error(

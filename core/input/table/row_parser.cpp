@@ -19,12 +19,17 @@ namespace signet {
 namespace {
 
 bool convert_unit(std::string_view unit, TableColumn& column, float& value) {
+  if (!is_utf8(unit)) return false;
   if (!column.unit) column.unit = unit;
   const auto factor = unit_factor(unit, *column.unit);
   const double converted = double{value} * factor.value_or(1);
   if (!factor || std::abs(converted) > double{std::numeric_limits<float>::max()}) return false;
   value = static_cast<float>(converted);
   return true;
+}
+
+bool is_answer(const TableColumn& column) {
+  return column.role == ColumnRole::Target || column.role == ColumnRole::Label;
 }
 
 /// True if a cell beyond the first `columns` is not empty.
@@ -55,8 +60,7 @@ RowParser::RowParser(Reading& reading, const TableStart& start, TableColumns col
       targets_(reading.options.answers && !reading.spec.series.forecasts()
                    ? reading.spec.target_columns.size()
                    : 0),
-      words_(reading.spec.table.categories.size()),
-      converted_words_(words_.size()) {}
+      words_(reading.spec.table.categories.size()) {}
 
 FilePlace RowParser::place(const CsvRecord& record) const {
   return {start_.file, record.line};
@@ -110,7 +114,11 @@ Status RowParser::add(const CsvRecord& record) {
   }
   below_header_ = false;
   ++rows_;
-  return sink_.add(row);
+  return pass_on(row);
+}
+
+Status RowParser::pass_on(InputRow& row) {
+  return encoding_ ? sink_.add(row) : encoding_;
 }
 
 /// Lines may omit empty columns at the end, or have additional ones.
@@ -129,15 +137,15 @@ Status RowParser::parse(const CsvRecord& record, InputRow& row) {
                     "the line has " + counted(count, "column") + ", but the header has " +
                         std::to_string(columns_.all.size()),
                     "correct the line, and quote fields that hold the separator");
-  Status answer;  // A row with an unreadable target still has its features in a window.
+  Status answer;  // A row with an unreadable answer still has its features in a window.
   for (std::size_t i = 0; i < std::min(count, columns_.all.size()); ++i) {
     if (parse_cell(record.fields[i], i, row)) continue;
-    answer = not_a_number(record.fields[i], record.line, i);
-    if (columns_.all[i].role == ColumnRole::Feature) return answer;
+    answer = unreadable(record.fields[i], record.line, i);
+    if (!is_answer(columns_.all[i])) return answer;
   }
   if (!columns_.times.empty())
     if (auto timed = parse_time_of(record, row); !timed) return timed;
-  if (columns_.group) row.group = text_of(record.fields[*columns_.group], group_);
+  if (columns_.group) row.group = record.fields[*columns_.group];
   complete(row);
   return answer;
 }
@@ -163,15 +171,17 @@ Status RowParser::add(const SensorRow& readings, std::size_t sensors_count) {
     } else {
       is_valid = parse_cell(given.text, place, row);
     }
-    if (!is_valid) row.problem = not_a_number(given.shown(), readings.line, place);
-    if (!is_valid && column.role == ColumnRole::Feature) return sink_.add(row);
+    if (!is_valid) row.problem = unreadable(given.shown(), readings.line, place);
+    if (!is_valid && !is_answer(column)) return pass_on(row);
   }
-  if (columns_.group && !parse_cell(readings.group, *columns_.group, row))
-    row.problem = not_a_number(readings.group, readings.line, *columns_.group);
+  if (columns_.group && !parse_cell(readings.group, *columns_.group, row)) {
+    row.problem = unreadable(readings.group, readings.line, *columns_.group);
+    if (!is_utf8(readings.group)) return pass_on(row);
+  }
   row.time = readings.time;
-  row.group = text_of(readings.group, group_);
+  row.group = readings.group;
   complete(row);
-  return sink_.add(row);
+  return pass_on(row);
 }
 
 void RowParser::complete(InputRow& row) const {
@@ -185,12 +195,16 @@ float* RowParser::value_of(const TableColumn& column) {
   return column.role == ColumnRole::Target ? &targets_[column.slot] : nullptr;
 }
 
-std::string_view RowParser::text_of(std::string_view cell, std::string& buffer) const {
-  if (columns_.page == nullptr) return cell;
-  return buffer = to_utf8(cell, columns_.page);
+/// Invalid bytes do no harm in a column that is not used, or whose words are all ASCII.
+bool RowParser::is_valid_word(std::string_view cell, std::size_t place) const {
+  const TableColumn& column = columns_.all[place];
+  if (column.role == ColumnRole::Label || place == columns_.group) return is_utf8(cell);
+  if (column.role != ColumnRole::Category || is_utf8(cell)) return true;
+  const Cells& words = reading_.spec.table.categories[column.slot].words;
+  return !words.empty() && std::ranges::all_of(words, is_ascii);
 }
 
-/// Returns false if the cell must be a number, but is none.
+/// Returns false if the cell must be a number or a valid word, but is none.
 bool RowParser::parse_cell(std::string_view cell, std::size_t place, InputRow& row) {
   TableColumn& column = columns_.all[place];
   const auto line = static_cast<std::size_t>(row.line);
@@ -203,9 +217,9 @@ bool RowParser::parse_cell(std::string_view cell, std::size_t place, InputRow& r
     *value = NAN;
     return false;
   }
-  if (column.role == ColumnRole::Label) row.label_text = text_of(cell, label_);
-  if (column.role == ColumnRole::Category)
-    words_[column.slot] = text_of(cell, converted_words_[column.slot]);
+  if (!is_valid_word(cell, place)) return false;
+  if (column.role == ColumnRole::Label) row.label_text = cell;
+  if (column.role == ColumnRole::Category) words_[column.slot] = cell;
   if (column.role == ColumnRole::Nameless && !cell.empty() && ++strays_ == 1) first_stray_ = place;
   return true;
 }
@@ -237,6 +251,21 @@ Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
     return with_place(place(record), ambiguous_date(row.time_text));
   row.time = time;
   return {};
+}
+
+/// A single invalid word may be noise on a serial line. One that recurs shows a wrong encoding, and
+/// leaving out its rows could remove a whole class.
+Error RowParser::unreadable(std::string_view text, std::size_t line, std::size_t column) {
+  constexpr std::size_t rows_min = 3, words_max = 4096;
+  if (is_utf8(text)) return not_a_number(text, line, column);
+  Error error = with_place({start_.file, line, column + 1},
+                           invalid_text(column_text(column) + ":", text, reading_.encoding()));
+  const bool may_fail = reading_.options.answers && !has_independent_rows(reading_.spec);
+  if (may_fail && value_of(columns_.all[column]) == nullptr && invalid_words_.size() < words_max) {
+    auto& [first, rows] = invalid_words_.try_emplace(std::string(text), error, 0).first->second;
+    if (++rows == rows_min) encoding_ = first;
+  }
+  return error;
 }
 
 Error RowParser::not_a_number(std::string_view text, std::size_t line, std::size_t column) const {

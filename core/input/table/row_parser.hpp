@@ -2,8 +2,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/input/table/columns.hpp"
@@ -40,7 +42,8 @@ class RowParser {
   RowParser(Reading& reading, const TableStart& start, TableColumns columns, RowSink& sink);
 
   Status begin();
-  /// Fails with Mismatch at a header with other columns, or like the sink.
+  /// Fails with Mismatch at a header with other columns, with Malformed if a label or word recurs
+  /// that is invalid text, or like the sink.
   Status add(const CsvRecord& record);
   Status add(const SensorRow& readings, std::size_t sensors_count);
   /// Both fail with Malformed if numbers are ambiguous, or a column of values has no name.
@@ -52,12 +55,14 @@ class RowParser {
   Status parse(const CsvRecord& record, InputRow& row);
   bool parse_value(std::string_view text, std::size_t line, std::size_t place, float& value);
   float* value_of(const TableColumn& column);
-  std::string_view text_of(std::string_view cell, std::string& buffer) const;
+  bool is_valid_word(std::string_view cell, std::size_t place) const;
   bool parse_cell(std::string_view cell, std::size_t place, InputRow& row);
   bool take_number(double number, float& value) const;
   void complete(InputRow& row) const;
   Status parse_time_of(const CsvRecord& record, InputRow& row);
+  Error unreadable(std::string_view text, std::size_t line, std::size_t column);
   Error not_a_number(std::string_view text, std::size_t line, std::size_t column) const;
+  Status pass_on(InputRow& row);
   bool is_total(const CsvRecord& record);
   bool is_decoration(const CsvRecord& record);
   Result<bool> take_header(const CsvRecord& record);
@@ -74,8 +79,9 @@ class RowParser {
   NumberForms forms_;
   std::vector<float> features_, targets_;
   std::vector<std::string_view> words_;
-  Cells converted_words_;
-  std::string label_, group_;  // converted from a code page
+  /// The first error of each invalid word, and its rows.
+  std::map<std::string, std::pair<Error, std::size_t>> invalid_words_;
+  Status encoding_;  // fails once such a word has recurred
   std::uint64_t rows_ = 0, strays_ = 0, timeless_ = 0;
   std::size_t first_stray_ = 0;
   bool below_header_ = true;

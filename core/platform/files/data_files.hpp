@@ -13,4 +13,11 @@ DataFiles plain_files();
 /// readings show their progress on the standard error.
 DataFiles machine_files();
 
+/// The same, with the value of --encoding.
+inline DataFiles files_in_encoding(const std::string& encoding) {
+  DataFiles files = machine_files();
+  files.encoding = encoding;
+  return files;
+}
+
 }  // namespace signet

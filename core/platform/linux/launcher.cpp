@@ -13,6 +13,8 @@
 #include <sys/auxv.h>
 #include <unistd.h>
 
+#include "core/platform/process/converters.hpp"
+
 namespace signet {
 namespace {
 
@@ -70,6 +72,7 @@ int main(int count, char** arguments) {
   for (int i = 1; i < count; ++i) words.push_back(arguments[i]);
   words.push_back(nullptr);
   signet::find_certificates();
+  ::setenv(signet::kConvertersVariable, (folder + "/lib/gconv").c_str(), 1);
   ::execv(loader.c_str(), const_cast<char* const*>(words.data()));
   return signet::report(loader);
 }

@@ -40,6 +40,7 @@ struct PredictionOptions {
   std::string known = {};  ///< a table with later values of data.known
   /// Gets the warnings about the data. If it is set, an unreadable row is only a warning.
   std::function<void(const std::string& text)> warn = {};
+  std::string encoding = {};  ///< of the log, in place of the model's data.encoding
 };
 
 /// Calls `take` with each prediction for a file, a folder, a pattern or a pipe ("-"), while it is

@@ -36,8 +36,8 @@ TEST_CASE("EXIF data are found in JPEG, PNG and WebP files", "[pictures]") {
   const Pixels pixels = plain_picture(3, 2, {80});
   JpegOptions jpeg;
   jpeg.orientation = 6;
-  CHECK(exif_orientation(jpeg_exif(jpeg_of(pixels, jpeg))).number == 6);
-  CHECK(jpeg_exif(jpeg_of(pixels)).empty());
+  CHECK(jpeg_orientation(jpeg_of(pixels, jpeg)).number == 6);
+  CHECK(jpeg_orientation(jpeg_of(pixels)).number == 1);
   PngOptions png;
   png.orientation = 3;
   CHECK(exif_orientation(png_exif(png_of(pixels, png))).number == 3);
