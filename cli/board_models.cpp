@@ -20,7 +20,7 @@ std::string result_text(const ModelAnswer& model, const TextLayout& layout) {
   const ModelScore& score = model.score;
   // A board that reports its alarms holds out no marked rows.
   if (model.is_of_faults && !layout.is_full())
-    return score_text(score, {}, model.alarms ? Measure::FalseAlarms : Measure::Mistakes);
+    return score_text(score, {}, model.alarms ? ScoreStyle::FalseAlarms : ScoreStyle::Mistakes);
   if (score.balanced_accuracy)
     return fmt::format("{:.1f} % balanced", 100 * *score.balanced_accuracy);
   if (score.accuracy) return fmt::format("{:.1f} %", 100 * *score.accuracy);

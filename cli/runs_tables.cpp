@@ -35,14 +35,14 @@ std::string remark_lines(const RunResult& run) {
   return text;
 }
 
-std::string worst_text(const RunResult& run, Measure measure) {
-  const bool has_no_mistake = measure != Measure::Usual && run.worst.accuracy >= 1;
+std::string worst_text(const RunResult& run, ScoreStyle measure) {
+  const bool has_no_mistake = measure != ScoreStyle::Usual && run.worst.accuracy >= 1;
   if (run.worst_board.empty() || has_no_mistake) return "-";
   return run.worst_board + ": " + score_figure(run.worst, run.targets, measure);
 }
 
 ModelScore shown_trivial(const RunResult& run, const TextLayout& layout) {
-  return measure_in(layout, run) == Measure::Usual ? run.trivial : ModelScore();
+  return measure_in(layout, run) == ScoreStyle::Usual ? run.trivial : ModelScore();
 }
 
 /// False if a terminal would show only dashes, because of jobs for faults.
@@ -53,10 +53,10 @@ bool shows_trivial(std::span<const RunResult> runs, const TextLayout& layout) {
 }
 
 /// A class without evaluated samples has no figure, and the normal one has its false alarms.
-std::string class_text(const ClassAnswer& one, const RunResult& run, Measure measure) {
-  if (measure == Measure::Usual || !one.accuracy) return score_text({one.accuracy}, {});
+std::string class_text(const ClassAnswer& one, const RunResult& run, ScoreStyle measure) {
+  if (measure == ScoreStyle::Usual || !one.accuracy) return score_text({one.accuracy}, {});
   if (one.name == run.false_alarms.normal_class)
-    return score_text({one.accuracy}, {}, Measure::FalseAlarms);
+    return score_text({one.accuracy}, {}, ScoreStyle::FalseAlarms);
   return "recall " + score_text({one.accuracy}, {});
 }
 
@@ -208,7 +208,7 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
         [&layout](const R& r) { return score_text(detail::shown_trivial(r, layout), r.targets); });
   detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
   for (std::size_t i = 0; i < runs.size(); ++i) {
-    const Measure measure = measure_in(layout, runs[i]);
+    const ScoreStyle measure = measure_in(layout, runs[i]);
     for (const BoardResult& one : runs[i].boards)
       boards.set(one.name, i,
                  score_text(one.score, runs[i].targets, measure) +

@@ -14,8 +14,8 @@ std::string date_text(std::int64_t time);
 
 /// Scripts read the accuracy. `result` is a Quality or a RunResult.
 template <typename Figures>
-Measure measure_in(const TextLayout& layout, const Figures& result) {
-  return layout.is_full() ? Measure::Usual : measure_of(result);
+ScoreStyle measure_in(const TextLayout& layout, const Figures& result) {
+  return layout.is_full() ? ScoreStyle::Usual : measure_of(result);
 }
 
 /// A header, and a line for each run.

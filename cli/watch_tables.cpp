@@ -228,10 +228,10 @@ std::string shown_samples(const AgentAnswer& a) {
 }
 
 /// Results of the model on held-out samples.
-std::string shown_holdout(const AgentAnswer& a, Measure measure) {
+std::string shown_holdout(const AgentAnswer& a, ScoreStyle measure) {
   if (a.holdout_samples == 0) return "-";
   const auto figure = [measure](const ModelScore& score) {
-    if (measure != Measure::Usual) return score_text(score, {}, measure);
+    if (measure != ScoreStyle::Usual) return score_text(score, {}, measure);
     if (score.accuracy) return shown("{:.1f} %", score.accuracy, 100);
     return score.mean_error ? "error " + human_error(*score.mean_error) : score_text(score, {});
   };
@@ -251,7 +251,7 @@ bool has_holdout(const AgentAnswer& a) {
   return a.holdout_samples > 0;
 }
 
-TableRow row_of(const AgentAnswer& a, Measure measure) {
+TableRow row_of(const AgentAnswer& a, ScoreStyle measure) {
   return {a.name,
           a.shown_state(),
           shown("{:.1f} s", a.heard_s),
@@ -300,7 +300,7 @@ std::string agents_note(const StatusAnswer& s, std::span<const AgentAnswer> agen
 }
 
 std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout,
-                         Measure measure) {
+                         ScoreStyle measure) {
   using std::ranges::any_of;
   TextTable table({{"AGENT"},
                    {"STATE"},
@@ -322,7 +322,7 @@ std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& 
 }
 
 std::string saved_agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout,
-                               Measure measure) {
+                               ScoreStyle measure) {
   if (agents.empty()) return "no boards yet\n";
   const auto if_any = [&](const auto& has_value) {
     return shown_if(std::ranges::any_of(agents, has_value));

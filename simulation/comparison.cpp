@@ -157,7 +157,7 @@ ComparedBoards on_held_out(const Job& job, const ReadyFleet& fleet, const Models
 
 }  // namespace comparison_detail
 
-Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
+Result<FleetComparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
                            const Trace& federated, const SimulateOptions& options) {
   const Job steps = comparison_detail::adam_job(job, federated);
   BaselineSpec spec = comparison_detail::adam_spec(options, fleet.boards.size());
@@ -168,7 +168,7 @@ Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, std::optiona
 
   const FinalModel offered = federated.offered();
   const comparison_detail::Models models{offered, *pooled, *alone};
-  Comparison comparison;
+  FleetComparison comparison;
   comparison.adam_rate = spec.rate;
   for (const ReadyBoard& board : fleet.boards) comparison.boards.push_back(board.name);
   if (job.evaluate.holdout)

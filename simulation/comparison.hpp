@@ -24,7 +24,7 @@ struct ComparedBoards {
 };
 
 /// The results of the fleet and of its alternatives.
-struct Comparison {
+struct FleetComparison {
   std::vector<std::string> boards;
   double adam_rate = 0;
   /// On the test data, of which only `alone` differs between boards; `all` has its mean.
@@ -43,7 +43,7 @@ struct Comparison {
 ///
 /// `test` must have the run's order of columns and classes. Fails like
 /// train_baseline().
-Result<Comparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
+Result<FleetComparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
                            const Trace& federated, const SimulateOptions& options);
 
 }  // namespace signet

@@ -65,7 +65,7 @@ class BoardData {
   /// Reads the data of the last load() again; null if nothing has changed since the last call.
   /// Ignores an incomplete last line of a growing file. Keeps the previous copy until the new one
   /// is ready. Data in a file are read again once a day at most, because that writes all of them.
-  /// Other readings that need a file stop when the WriteBudget is spent.
+  /// Other readings that need a file stop when the DataWriteBudget is spent.
   /// Fails like load(); the next change is read again.
   Result<std::shared_ptr<const Dataset>> renew();
 
@@ -118,7 +118,7 @@ class BoardData {
   std::chrono::steady_clock::time_point read_at_;
   std::shared_ptr<const Dataset> data_;
   std::optional<Dataset> measured_;  // without the filter
-  std::shared_ptr<WriteBudget> budget_ = std::make_shared<WriteBudget>();
+  std::shared_ptr<DataWriteBudget> budget_ = std::make_shared<DataWriteBudget>();
   std::optional<DataCache> cache_;  // from measure() to the end of the next reading
   bool needed_file_ = false;        // in the last reading
   bool owns_saved_copy_ = true;     // it may replace and delete the service's file

@@ -22,7 +22,7 @@ std::string in_megabytes(std::uint64_t bytes) {
 }  // namespace main_data_file
 
 Result<std::shared_ptr<DataFile>> DataFile::create(const std::string& folder,
-                                                   std::shared_ptr<WriteBudget> budget) {
+                                                   std::shared_ptr<DataWriteBudget> budget) {
   const auto left = space_left(folder);
   if (!left) return left.error();
   std::random_device device;

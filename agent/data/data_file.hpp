@@ -17,7 +17,7 @@ class DataFile final : public ValueFile {
  public:
   /// Creates a file in `folder`, whose writes count for `budget`, if any. Fails like PlainFile.
   static Result<std::shared_ptr<DataFile>> create(const std::string& folder,
-                                                  std::shared_ptr<WriteBudget> budget = nullptr);
+                                                  std::shared_ptr<DataWriteBudget> budget = nullptr);
   /// Opens a file that keep() has renamed. Fails with Missing, or like PlainFile.
   static Result<std::shared_ptr<DataFile>> open(const std::string& path);
   DataFile(PlainFile file, std::uint64_t bytes_max, bool named)
@@ -37,7 +37,7 @@ class DataFile final : public ValueFile {
   PlainFile file_;
   std::uint64_t bytes_max_;
   bool named_;
-  std::shared_ptr<WriteBudget> budget_;
+  std::shared_ptr<DataWriteBudget> budget_;
 };
 
 /// Folder for these files: the service's state folder, or the user's cache folder. Fails with

@@ -7,9 +7,9 @@ namespace signet {
 
 /// Counts what reading the data writes to the disk, so that avoidable writes stop for the rest of a
 /// day. The default is a tenth of what a coordinator may write to an SD card.
-class WriteBudget {
+class DataWriteBudget {
  public:
-  explicit WriteBudget(std::uint64_t bytes_a_day = 2'000'000'000) : bytes_a_day_(bytes_a_day) {}
+  explicit DataWriteBudget(std::uint64_t bytes_a_day = 2'000'000'000) : bytes_a_day_(bytes_a_day) {}
 
   void spend(std::uint64_t bytes) { spent_today() += bytes; }
   bool is_spent() { return spent_today() >= bytes_a_day_; }

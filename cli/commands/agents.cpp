@@ -25,7 +25,7 @@ Result<std::string> running_agents(const CoordinatorLink& coordinator, const Ask
   const auto status = coordinator.ask(status_question(), read_status);
   if (!status) return status.error();
   const TextLayout layout = asked.layout();
-  const Measure measure = measure_in(layout, status->quality);
+  const ScoreStyle measure = measure_in(layout, status->quality);
   const std::string table = is_open(status->state) ? agents_table(agents, layout, measure)
                                                    : saved_agents_table(agents, layout, measure);
   return table + agents_note(*status, agents, layout);

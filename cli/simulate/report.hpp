@@ -24,7 +24,7 @@ struct SimulateReport {
   /// per agent if there are many. None for baselines.
   std::optional<std::uint64_t> memory_per_agent_bytes;
   bool held_out = false;  ///< the results are those of held-out samples
-  std::optional<Comparison> comparison;
+  std::optional<FleetComparison> comparison;
   ExportedFiles files;
   std::optional<PrivacyPlan> privacy;
 

@@ -62,7 +62,7 @@ std::string held_out_table(const std::vector<std::string>& names, const Compared
 
 }  // namespace simulate_comparison_detail
 
-std::string comparison_tables(const Comparison& comparison, const Trace& federated) {
+std::string comparison_tables(const FleetComparison& comparison, const Trace& federated) {
   const Quality& quality = federated.quality;
   const auto& [names, rate, test, held_out] = comparison;
   // The test data come last, because they decide.

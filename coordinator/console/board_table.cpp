@@ -41,7 +41,7 @@ std::string figures_title(const ModelScore& score, const Quality& quality,
   return fmt::format("\n{} on {} (lower is better)\n", what, samples);
 }
 
-std::string board_table(const AdaptedResults& results, const Quality& quality, Measure measure) {
+std::string board_table(const AdaptedResults& results, const Quality& quality, ScoreStyle measure) {
   using board_table_detail::Row;
   if (results.boards.empty()) return "";
   std::vector<Row> rows = board_table_detail::shown_boards(results);
@@ -54,11 +54,11 @@ std::string board_table(const AdaptedResults& results, const Quality& quality, M
   for (const Row& row : rows) width = std::max(width, row.board.size());
   constexpr const char* kRow = "  {:<{}} {:>8} {:>11} {:>11}\n";
   const auto figure = [&](const ModelScore& score) {
-    return measure != Measure::Usual && score.accuracy ? wrong_in_1000(*score.accuracy)
+    return measure != ScoreStyle::Usual && score.accuracy ? wrong_in_1000(*score.accuracy)
                                                        : score_figure(score, quality.targets);
   };
   const std::string title =
-      measure == Measure::Usual
+      measure == ScoreStyle::Usual
           ? figures_title(results.all.shared, quality, samples)
           : fmt::format("\nNumber of {} in 1,000, on {}\n", noun_of(measure), samples);
   std::string text = title + fmt::format(kRow, "board", width, "samples", "shared", "adapted");

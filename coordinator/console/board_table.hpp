@@ -16,7 +16,7 @@ std::string figures_title(const ModelScore& score, const Quality& quality,
 
 /// The results of the shared and the adapted model on each board; "" without boards. Of a large
 /// fleet, it has the boards with the worst results.
-std::string board_table(const AdaptedResults& results, const Quality& quality, Measure measure);
+std::string board_table(const AdaptedResults& results, const Quality& quality, ScoreStyle measure);
 /// The same for all boards; docs/formats.md lists the keys.
 nlohmann::ordered_json board_list(const AdaptedResults& results);
 

@@ -16,8 +16,8 @@ std::string wrong_in_1000(double accuracy) {
   return per_1000_text(accuracy > 1 - kRoundingError ? 0 : 1000 * (1 - accuracy));
 }
 
-const char* noun_of(Measure measure) {
-  return measure == Measure::FalseAlarms ? "false alarms" : "mistakes";
+const char* noun_of(ScoreStyle measure) {
+  return measure == ScoreStyle::FalseAlarms ? "false alarms" : "mistakes";
 }
 
 std::string false_alarms_count_text(const FalseAlarms& alarms) {

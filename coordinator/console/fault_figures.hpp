@@ -9,7 +9,7 @@
 namespace signet {
 
 /// How the scores of a result are written.
-enum class Measure {
+enum class ScoreStyle {
   Usual,
   FalseAlarms,  ///< in 1,000 samples, which are all normal
   Mistakes,     ///< in 1,000 samples, among which there may be faults
@@ -17,11 +17,11 @@ enum class Measure {
 
 /// The measure for people. `result` is a Quality or a RunResult.
 template <typename Figures>
-Measure measure_of(const Figures& result) {
-  if (!result.is_of_faults) return Measure::Usual;
+ScoreStyle measure_of(const Figures& result) {
+  if (!result.is_of_faults) return ScoreStyle::Usual;
   constexpr double kAll = 1 - 1e-9;  // The shares are sums with weights.
   const bool all_are_normal = result.false_alarms.in_1000 && result.trivial.accuracy >= kAll;
-  return all_are_normal ? Measure::FalseAlarms : Measure::Mistakes;
+  return all_are_normal ? ScoreStyle::FalseAlarms : ScoreStyle::Mistakes;
 }
 
 /// Such as "1.5" or "under 0.1".
@@ -29,7 +29,7 @@ std::string per_1000_text(double in_1000);
 /// The same for the samples that an `accuracy` gets wrong.
 std::string wrong_in_1000(double accuracy);
 /// "false alarms" or "mistakes". `measure` is not Usual.
-const char* noun_of(Measure measure);
+const char* noun_of(ScoreStyle measure);
 
 /// Such as "0 of 3,240".
 std::string false_alarms_count_text(const FalseAlarms& alarms);

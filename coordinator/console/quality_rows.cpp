@@ -15,14 +15,14 @@ namespace quality_rows_detail {
 
 /// No row for an empty score.
 std::string score_row(const char* label, const ModelScore& score, const Quality& q,
-                      const std::string& about, Measure measure = Measure::Usual) {
+                      const std::string& about, ScoreStyle measure = ScoreStyle::Usual) {
   if (!score.loss && !score.accuracy) return "";
   return table_row(
       label, score_text(score, q.targets, measure) + (about.empty() ? "" : "  (" + about + ")"));
 }
 
 /// The best model is the one with the lowest loss, so a squared error is shown as well.
-std::string with_rms(const ModelScore& score, const Quality& q, Measure measure = Measure::Usual) {
+std::string with_rms(const ModelScore& score, const Quality& q, ScoreStyle measure = ScoreStyle::Usual) {
   const std::string text = score_text(score, q.targets, measure);
   const auto rms = score.rms_error();
   return score.mean_error && rms ? text + ", RMS " + human_error(*rms) : text;
@@ -73,8 +73,8 @@ std::string score_rows(const Quality& q, const std::string& about) {
 }  // namespace quality_rows_detail
 
 std::string score_figure(const ModelScore& score, const std::vector<std::string>& targets,
-                         Measure measure) {
-  if (measure != Measure::Usual && score.accuracy)
+                         ScoreStyle measure) {
+  if (measure != ScoreStyle::Usual && score.accuracy)
     return wrong_in_1000(*score.accuracy) + " in 1,000";
   if (score.balanced_accuracy)
     return fmt::format("{:.2f} % balanced", 100 * *score.balanced_accuracy);
@@ -85,8 +85,8 @@ std::string score_figure(const ModelScore& score, const std::vector<std::string>
 }
 
 std::string score_text(const ModelScore& score, const std::vector<std::string>& targets,
-                       Measure measure) {
-  if (measure != Measure::Usual && score.accuracy)
+                       ScoreStyle measure) {
+  if (measure != ScoreStyle::Usual && score.accuracy)
     return fmt::format("{} {} in 1,000", wrong_in_1000(*score.accuracy), noun_of(measure));
   const std::string unit = targets.size() == 1 ? " " + targets.front() : "";
   if (score.mean_error) return "mean error " + human_error(*score.mean_error) + unit;
@@ -129,7 +129,7 @@ std::string result_row(const Quality& q, Audience audience, const std::string& n
     return table_row("test accuracy", "untested, because all held-out samples have one class");
   std::string about =
       q.boards == 0 ? "" : "on the held-out samples of " + counted(q.boards, "board");
-  if (measure_of(q) == Measure::FalseAlarms && q.boards > 0) about += ", all normal";
+  if (measure_of(q) == ScoreStyle::FalseAlarms && q.boards > 0) about += ", all normal";
   if (!note.empty()) about += (about.empty() ? "" : ", ") + note;
   if (!about.empty()) about = "  (" + about + ")";
   if (!q.is_of_faults) return score_rows(q, about);
@@ -156,14 +156,14 @@ std::string warning_rows(const Quality& q) {
 
 std::string quality_rows(const Quality& q, Audience audience) {
   using namespace quality_rows_detail;
-  const Measure measure = measure_for(q, audience);
+  const ScoreStyle measure = measure_for(q, audience);
   const std::string adapted =
       "on held-out samples; adapted on " + counted(q.adapted_boards, "board");
   std::string rows = score_row("boards' own models", q.adapted, q, adapted, measure) +
-                     (measure == Measure::Usual ? trivial_row(q) : "") +
+                     (measure == ScoreStyle::Usual ? trivial_row(q) : "") +
                      score_row("starting model", q.start, q, "", measure);
   // Without a mistake, no board is the worst.
-  if (measure == Measure::Usual || q.worst.accuracy < 1)
+  if (measure == ScoreStyle::Usual || q.worst.accuracy < 1)
     rows += score_row("worst board", q.worst, q, q.worst_board, measure);
   if (const BoardVerdicts& boards = q.adapted_boards > 0 ? q.adapted_by_board : q.by_board;
       !q.score.accuracy && boards.better > 0 && boards.better < boards.judged)

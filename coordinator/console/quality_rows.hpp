@@ -16,17 +16,17 @@ namespace signet {
 /// `targets` are Quality::targets. Without a mean error, a regression has "RMS error 0.41 kw".
 /// Another `measure` gives "1.5 false alarms in 1,000".
 std::string score_text(const ModelScore& score, const std::vector<std::string>& targets,
-                       Measure measure = Measure::Usual);
+                       ScoreStyle measure = ScoreStyle::Usual);
 /// Only the figure of that text, for columns.
 std::string score_figure(const ModelScore& score, const std::vector<std::string>& targets,
-                         Measure measure = Measure::Usual);
+                         ScoreStyle measure = ScoreStyle::Usual);
 
 /// Who reads a result. A terminal leaves out what says nothing, and a pipe keeps all rows.
 enum class Audience { Pipe, Terminal };
 /// That of the standard output.
 Audience stdout_audience();
-inline Measure measure_for(const Quality& quality, Audience audience) {
-  return audience == Audience::Terminal ? measure_of(quality) : Measure::Usual;
+inline ScoreStyle measure_for(const Quality& quality, Audience audience) {
+  return audience == Audience::Terminal ? measure_of(quality) : ScoreStyle::Usual;
 }
 
 /// Such as "'clog': recall 96.7 % (on trained rows), measured on 1 board"; "" if no class was

@@ -39,7 +39,7 @@ Dataset line(float level) {
   return {{1}, std::move(x), {}, std::move(y)};
 }
 
-Comparison compared(const Job& job, std::vector<Dataset> shards) {
+FleetComparison compared(const Job& job, std::vector<Dataset> shards) {
   const SimulatedBoards boards = numbered_boards(std::move(shards));
   const auto trace = simulate(job, boards, std::nullopt, {});
   if (!trace) FAIL(trace.error().message);

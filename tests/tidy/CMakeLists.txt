@@ -1,4 +1,5 @@
-signet_add_tests(tidy SOURCES source_file.cpp arrows.cpp rules.cpp rules_test.cpp schema_fields_test.cpp tidy_test.cpp unity_line_test.cpp
+signet_add_tests(tidy SOURCES source_file.cpp arrows.cpp rules.cpp rules_test.cpp schema_fields_test.cpp tidy_test.cpp
+                         type_names.cpp unity_line_test.cpp
                  LINK signet::base)
 
 # The manual, and the scripts of ./dev, which runs where things are built.

@@ -286,8 +286,8 @@ Findings check_tests_are_built(const std::vector<SourceFile>& tree) {
 
 Findings check_tree(const std::vector<SourceFile>& tree) {
   Findings findings = check_tests_are_built(tree);
-  const Findings circles = check_circles(tree);
-  findings.insert(findings.end(), circles.begin(), circles.end());
+  for (const Findings& more : {check_circles(tree), check_type_names(tree)})
+    findings.insert(findings.end(), more.begin(), more.end());
   for (const auto& file : tree)
     for (const auto rule :
          {check_arrows, check_libraries, check_purity, check_time_of_day, check_message_searches,

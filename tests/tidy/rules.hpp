@@ -18,6 +18,9 @@ Findings check_arrows(const SourceFile& file);
 /// No module includes itself through other modules. `tree` is all files.
 Findings check_circles(const std::vector<SourceFile>& tree);
 
+/// No two files define a type of the same name in the same namespace. `tree` is all files.
+Findings check_type_names(const std::vector<SourceFile>& tree);
+
 /// The module of a file: two levels of folders in core, agent and coordinator, one elsewhere. ""
 /// for files outside the modules.
 std::string module_of(std::string_view path);

@@ -299,6 +299,25 @@ TEST_CASE("a test file that no CMakeLists names is found", "[tidy]") {
   CHECK(count("tests/core/signs/CMakeLists.txt", "add(x SOURCES a_test.cpp)") == 1);
 }
 
+TEST_CASE("two files must not define a type of the same name in one namespace", "[tidy]") {
+  const auto beside = [](const std::string& text) {
+    return to_text(check_type_names(
+        {{"core/a.hpp", "namespace x {\nnamespace y {}\nstruct Pump {\n int a = {};\n};\n}"},
+         {"agent/b.cpp", text}}));
+  };
+  CHECK(beside("namespace x {\nclass Pump {};\n}") ==
+        "agent/b.cpp:2: x::Pump is also defined in core/a.hpp; rename one\n");
+  for (const std::string same :
+       {"enum class Pump : int { On };", "class [[nodiscard]] Pump final\n : public Base<1> {};",
+        "template <class T> struct Pump {};", "namespace {} void f() { {} } union Pump {};"})
+    CHECK(beside("namespace x { " + same + " }") != "");
+  for (const std::string other :
+       {"struct Pump;", "namespace y { struct Pump {}; }", "namespace { struct Pump {}; }",
+        "struct Tank { struct Pump {}; };", "void f() { struct Pump {}; }", "// struct Pump {};\n",
+        "struct Tank::Pump {};", "template <> struct Pump<int> {};", "} struct Pump {}; {"})
+    CHECK(beside("namespace x { " + other + " }") == "");
+}
+
 TEST_CASE("check_tree returns the violations of all rules", "[tidy]") {
   const auto findings = check_tree({{"core/base/a.hpp", "#include <zmq.hpp>\n#include <thread>\n"},
                                     {"tests/a_test.cpp", "TEST_CASE(\"a\") {}\n"}});

@@ -50,7 +50,7 @@ DataCache::DataCache(const DataSpec& spec, const std::vector<Source>& files, Dat
     if (settings.budget != nullptr) remove_logs();
     return;
   }
-  WriteBudget* const budget = is_log && settings.is_renewal ? nullptr : settings.budget;
+  DataWriteBudget* const budget = is_log && settings.is_renewal ? nullptr : settings.budget;
   // The rows of an interval depend on earlier files.
   if (spec.table.interval_ms == 0) rows_ = open_log(kRowsLog, budget);
   if (spec.series.derive == Derive::Statistics && spec.series.rows >= kCachedWindowRowsMin)
@@ -62,7 +62,7 @@ DataCache::DataCache(const DataSpec& spec, const std::vector<Source>& files, Dat
   storage_.open_file = [clips = clips_] { return Result<std::shared_ptr<ValueFile>>(clips); };
 }
 
-std::optional<RecordLog> DataCache::open_log(std::uint64_t kind, WriteBudget* budget) const {
+std::optional<RecordLog> DataCache::open_log(std::uint64_t kind, DataWriteBudget* budget) const {
   const auto folder = data_file_folder();
   auto log = folder ? RecordLog::open(*folder, mix(name_, kind), budget, storage_.memory_max / 4)
                     : folder.error();

@@ -19,7 +19,7 @@ class DataCache final : public ReadingCache {
  public:
   struct Settings {
     std::uint64_t name;   ///< identifies the data's path and settings
-    WriteBudget* budget;  ///< null: nothing is written
+    DataWriteBudget* budget;  ///< null: nothing is written
     bool is_renewal;      ///< logs may be read every few seconds then, and add nothing
   };
 
@@ -39,7 +39,7 @@ class DataCache final : public ReadingCache {
               const std::function<void()>& compute) override;
 
  private:
-  std::optional<RecordLog> open_log(std::uint64_t kind, WriteBudget* budget) const;
+  std::optional<RecordLog> open_log(std::uint64_t kind, DataWriteBudget* budget) const;
   void remove_logs() const;
 
   std::uint64_t name_;

@@ -67,7 +67,7 @@ Result<std::uint64_t> tidy_records(const std::string& folder, const std::string&
 }  // namespace
 
 Result<RecordLog> RecordLog::open(const std::string& folder, std::uint64_t name,
-                                  WriteBudget* budget, std::uint64_t memory_max) {
+                                  DataWriteBudget* budget, std::uint64_t memory_max) {
   const std::string path = path_of_records(folder, name);
   RecordLog log;
   log.budget_ = budget;

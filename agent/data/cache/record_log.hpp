@@ -26,7 +26,7 @@ class RecordLog {
 
   /// It only reads if `budget` is null, or while another object writes. Its index takes at most
   /// `memory_max` bytes. Fails like PlainFile.
-  static Result<RecordLog> open(const std::string& folder, std::uint64_t name, WriteBudget* budget,
+  static Result<RecordLog> open(const std::string& folder, std::uint64_t name, DataWriteBudget* budget,
                                 std::uint64_t memory_max);
 
   /// Deletes this log, if it exists, and the folder's old ones. Fails like remove_file().
@@ -58,7 +58,7 @@ class RecordLog {
 
   std::shared_ptr<PlainFile> file_;
   std::optional<PlainFile> lock_;  // of the writer; file_ may stay open much longer
-  WriteBudget* budget_ = nullptr;
+  DataWriteBudget* budget_ = nullptr;
   std::deque<Entry> index_;
   std::ptrdiff_t sorted_ = 0;
   std::uint64_t end_ = 0, bytes_max_ = 0, records_max_ = 0;
