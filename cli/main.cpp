@@ -1,7 +1,7 @@
 #include "cli/commands/options.hpp"
 #include "core/platform/log.hpp"
-#include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/converters.hpp"
+#include "core/platform/process/out_of_memory.hpp"
 
 int main(int argc, char** argv) {
   signet::exit_when_out_of_memory(static_cast<int>(signet::ExitCode::Data));

@@ -11,7 +11,8 @@ namespace signet {
 
 inline namespace v1 {
 
-std::vector<float> read_samples(const Model& model, const std::string& path, const std::string& encoding) {
+std::vector<float> read_samples(const Model& model, const std::string& path,
+                                const std::string& encoding) {
   const auto trained = trained_inputs(model.state_->predictor.card());
   DataSpec spec = input_settings(model.state_->predictor.card());
   spec.table.logarithms.clear();  // Model::predict() takes them.

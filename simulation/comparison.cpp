@@ -157,8 +157,9 @@ ComparedBoards on_held_out(const Job& job, const ReadyFleet& fleet, const Models
 
 }  // namespace comparison_detail
 
-Result<FleetComparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
-                           const Trace& federated, const SimulateOptions& options) {
+Result<FleetComparison> compare(const Job& job, const ReadyFleet& fleet,
+                                std::optional<Dataset> test, const Trace& federated,
+                                const SimulateOptions& options) {
   const Job steps = comparison_detail::adam_job(job, federated);
   BaselineSpec spec = comparison_detail::adam_spec(options, fleet.boards.size());
   const auto pooled = comparison_detail::train_pooled(steps, fleet, spec, options.threads);

@@ -43,7 +43,8 @@ struct FleetComparison {
 ///
 /// `test` must have the run's order of columns and classes. Fails like
 /// train_baseline().
-Result<FleetComparison> compare(const Job& job, const ReadyFleet& fleet, std::optional<Dataset> test,
-                           const Trace& federated, const SimulateOptions& options);
+Result<FleetComparison> compare(const Job& job, const ReadyFleet& fleet,
+                                std::optional<Dataset> test, const Trace& federated,
+                                const SimulateOptions& options);
 
 }  // namespace signet

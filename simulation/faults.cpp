@@ -1,9 +1,9 @@
 #include "simulation/faults.hpp"
 
-#include <charconv>
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/random.hpp"
 
 namespace signet {
@@ -41,8 +41,9 @@ constexpr std::string_view kCoordinatorsName = "coordinator";
 
 template <typename Integer>
 bool read_all(std::string_view text, Integer& into) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), into);
-  return error == std::errc() && end == text.data() + text.size();
+  const auto number = from_text<Integer>(text);
+  into = number.value_or(into);
+  return number.has_value();
 }
 
 }  // namespace

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
-#include "simulation/number_in.hpp"
 
 namespace signet {
 
@@ -26,7 +26,7 @@ constexpr std::array<std::pair<std::string_view, LieKind>, 7> kLies = {
 
 Result<LiarSpec> parse_liars(std::string_view text) {
   const auto colon = text.find(':');
-  const auto share = number_in<double>(text.substr(0, colon));
+  const auto share = from_text<double>(text.substr(0, colon));
   if (share && *share >= 0 && *share <= 1 && colon != std::string_view::npos)
     for (const auto& [name, kind] : kLies)
       if (text.substr(colon + 1) == name) return LiarSpec{*share, kind};

@@ -5,9 +5,9 @@
 #include <string>
 #include <utility>
 
+#include "core/base/from_text.hpp"
 #include "core/base/random.hpp"
 #include "core/base/text.hpp"
-#include "simulation/number_in.hpp"
 
 namespace signet {
 
@@ -21,7 +21,7 @@ constexpr std::uint64_t kPresenceCoin = 0x61776179;  // a separate random stream
 }  // namespace
 
 Result<double> parse_presence(std::string_view text) {
-  const auto share = number_in<double>(text);
+  const auto share = from_text<double>(text);
   if (share && *share >= kShareMin && *share <= 1) return *share;
   return Error{ErrorKind::Malformed, "is " + quoted_text(text) +
                                          "; expected a number from 0.001 to 1, such as 0.33: the "
@@ -31,8 +31,8 @@ Result<double> parse_presence(std::string_view text) {
 Result<RoundRange> parse_away(std::string_view text) {
   const auto dash = text.find('-');
   if (dash != std::string_view::npos) {
-    const auto first = number_in<std::uint64_t>(text.substr(0, dash));
-    const auto last = number_in<std::uint64_t>(text.substr(dash + 1));
+    const auto first = from_text<std::uint64_t>(text.substr(0, dash));
+    const auto last = from_text<std::uint64_t>(text.substr(dash + 1));
     if (first && last && *first <= *last) return RoundRange{*first, *last};
   }
   return Error{ErrorKind::Malformed, "is " + quoted_text(text) +

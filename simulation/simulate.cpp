@@ -1,12 +1,12 @@
 #include "simulation/simulate.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <cmath>
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "simulation/simulation.hpp"
 
@@ -28,9 +28,7 @@ constexpr std::uint64_t kRoundsMax = 1'000'000'000;  // more would overflow the 
 constexpr std::uint64_t kSnapshotEvery = 100;
 
 std::optional<std::size_t> batch_of(std::string_view text) {
-  std::size_t batch = 0;
-  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), batch);
-  if (error != std::errc() || stop != text.data() + text.size()) return std::nullopt;
+  const std::size_t batch = from_text<std::size_t>(text).value_or(0);
   return batch >= 1 && batch <= kBatchMax ? std::optional(batch) : std::nullopt;
 }
 

@@ -4,11 +4,11 @@
 #include <cmath>
 
 #include "core/base/check.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/random.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/sampler.hpp"
-#include "simulation/number_in.hpp"
 
 namespace signet {
 
@@ -153,13 +153,13 @@ Result<SplitSpec> parse_split(std::string_view text) {
   if (colon == std::string_view::npos) return refuse_split(text);
   const std::string_view rest = text.substr(colon + 1);
   if (word == "dirichlet") {
-    const auto alpha = number_in<double>(rest);
+    const auto alpha = from_text<double>(rest);
     if (!alpha || !(*alpha >= kAlphaMin && *alpha <= kAlphaMax)) return refuse_split(text);
     spec.kind = SplitKind::Dirichlet;
     spec.alpha = *alpha;
     return spec;
   }
-  const auto count = number_in<std::size_t>(rest);
+  const auto count = from_text<std::size_t>(rest);
   if (word != "classes" || !count || *count < 1 || *count > kClassesMax) return refuse_split(text);
   spec.kind = SplitKind::Classes;
   spec.classes_per_agent = *count;

@@ -46,13 +46,13 @@
 #include "core/platform/log.hpp"
 #include "core/platform/net/keys.hpp"
 #include "core/platform/net/local_socket.hpp"
+#include "core/platform/process/converters.hpp"
 #include "core/platform/process/environment.hpp"
 #include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
 #include "core/platform/process/restarts.hpp"
 #include "core/platform/threads/team.hpp"
 #include "core/wire/codec.hpp"
-#include "core/platform/process/converters.hpp"
 
 namespace signet {
 
@@ -263,9 +263,9 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   auto transport =
       AgentTransport::open({fixed_addresses(config.coordinator), kFrameMax, 64, std::move(*keys)});
   if (!transport) return fail(ExitCode::Network, transport.error());
-  const auto data =
-      std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
-                                  parse_memory(config.data_memory).value_or(0), config.renamed, config.encoding);
+  const auto data = std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
+                                                parse_memory(config.data_memory).value_or(0),
+                                                config.renamed, config.encoding);
   AgentDaemon daemon(config, **transport, waker, signals,
                      saving_name(trainer_factory(config, options.trainer_command, data,
                                                  *std::move(privacy), waker),

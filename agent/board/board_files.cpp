@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
+#include "core/base/from_text.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {
@@ -23,14 +23,6 @@ std::string text_in(const std::string& path) {
   std::string text = bytes ? to_text(*bytes) : "";
   while (!text.empty() && (text.back() == '\n' || text.back() == ' ')) text.pop_back();
   return text;
-}
-
-template <typename T>
-std::optional<T> number(std::string_view text, int base = 10) {
-  T value{};
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, value, base);
-  return error == std::errc() && stop == end ? std::optional<T>(value) : std::nullopt;
 }
 
 /// Removes the next word from a line and returns it.
@@ -55,7 +47,7 @@ std::optional<bool> under_voltage(const std::string& root) {
   for (const auto& name : names_below(folder, "hwmon")) {
     const std::string sensor = folder + "/" + name;
     if (text_in(sensor + "/name") != "rpi_volt") continue;
-    if (const auto alarm = number<int>(text_in(sensor + "/in0_lcrit_alarm"))) return *alarm != 0;
+    if (const auto alarm = from_text<int>(text_in(sensor + "/in0_lcrit_alarm"))) return *alarm != 0;
   }
   return std::nullopt;
 }
@@ -68,7 +60,7 @@ std::optional<bool> clock_is_cooled(const std::string& root) {
     const std::string device = folder + "/" + name, type = text_in(device + "/type");
     // "thermal-cpufreq-0" up to Linux 5.11, "cpufreq-cpu0" since then. Other devices are fans.
     if (!type.starts_with("cpufreq-") && !type.starts_with("thermal-cpufreq-")) continue;
-    if (const auto state = number<unsigned>(text_in(device + "/cur_state")))
+    if (const auto state = from_text<unsigned>(text_in(device + "/cur_state")))
       cooled = cooled.value_or(false) || *state > 0;
   }
   return cooled;
@@ -80,8 +72,8 @@ double clock_allowed(const std::string& root) {
   const std::string folder = root + "/sys/devices/system/cpu/cpufreq";
   double least = 1;
   for (const auto& name : names_below(folder, "policy")) {
-    const auto allowed = number<long>(text_in(folder + "/" + name + "/scaling_max_freq"));
-    const auto highest = number<long>(text_in(folder + "/" + name + "/cpuinfo_max_freq"));
+    const auto allowed = from_text<long>(text_in(folder + "/" + name + "/scaling_max_freq"));
+    const auto highest = from_text<long>(text_in(folder + "/" + name + "/cpuinfo_max_freq"));
     if (allowed && highest && *highest > 0)
       least = std::min(least, static_cast<double>(*allowed) / static_cast<double>(*highest));
   }
@@ -95,8 +87,8 @@ std::optional<std::uint64_t> own_ticks(std::string_view stat) {
   if (bracket == std::string_view::npos) return std::nullopt;
   stat.remove_prefix(bracket + 1);
   for (int word = 3; word < 14; ++word) next_word(stat);
-  const auto user = number<std::uint64_t>(next_word(stat));
-  const auto system = number<std::uint64_t>(next_word(stat));
+  const auto user = from_text<std::uint64_t>(next_word(stat));
+  const auto system = from_text<std::uint64_t>(next_word(stat));
   if (!user || !system) return std::nullopt;
   return *user + *system;
 }
@@ -107,7 +99,7 @@ std::vector<ThermalZone> read_thermal_zones(const std::string& root) {
   std::vector<ThermalZone> zones;
   const std::string folder = root + "/sys/class/thermal";
   for (const auto& name : names_below(folder, "thermal_zone")) {
-    const auto millidegrees = number<long>(text_in(folder + "/" + name + "/temp"));
+    const auto millidegrees = from_text<long>(text_in(folder + "/" + name + "/temp"));
     if (!millidegrees) continue;
     const double celsius = static_cast<double>(*millidegrees) / 1000;
     if (celsius < kColdest || celsius > kHottest) continue;
@@ -132,7 +124,7 @@ std::optional<BatteryState> read_battery(const std::string& root) {
     const std::string supply = folder + "/" + name, type = text_in(supply + "/type");
     if ((type != "Battery" && type != "UPS") || text_in(supply + "/scope") == "Device") continue;
     discharging = discharging || text_in(supply + "/status") == "Discharging";
-    const auto percent = number<int>(text_in(supply + "/capacity"));
+    const auto percent = from_text<int>(text_in(supply + "/capacity"));
     if (!percent) continue;
     sum += *percent;
     ++count;
@@ -150,7 +142,7 @@ std::optional<ProcessorTicks> read_processor_ticks(const std::string& root) {
   // guests.
   std::array<std::uint64_t, 8> ticks{};
   for (auto& each : ticks) {
-    const auto value = number<std::uint64_t>(next_word(line));
+    const auto value = from_text<std::uint64_t>(next_word(line));
     if (!value) return std::nullopt;
     each = *value;
   }

@@ -1,10 +1,10 @@
 #include "agent/config/config.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "agent/config/config_keys.hpp"
 #include "core/base/error.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/name.hpp"
 #include "core/config/daemon_keys.hpp"
 #include "core/config/rules.hpp"
@@ -18,14 +18,6 @@ namespace agent_config_detail {
 using Keys = config::KeyTable<AgentConfig>;
 
 constexpr std::size_t kShardsMax = 100000;
-
-std::optional<std::size_t> parse_count(std::string_view digits) {
-  std::size_t count = 0;
-  const auto* end = digits.data() + digits.size();
-  const auto [stop, error] = std::from_chars(digits.data(), end, count);
-  if (error != std::errc() || stop != end) return std::nullopt;
-  return count;
-}
 
 config::TextRule encoding_rule() {
   return {"\"\" (as the job says) or a name that `iconv -l` lists",
@@ -106,11 +98,12 @@ Keys make_keys() {
   add_memory_key(keys);
   add_keep_keys(keys);
   add_rename_key(keys);
-  keys.text({"data.encoding",
-             "Encoding of this board's logs that have no byte order mark. It overrides data.encoding "
-             "of all jobs and models.",
-             "\"windows-1252\""},
-            encoding_rule(), [](auto& c) -> auto& { return c.encoding; });
+  keys.text(
+      {"data.encoding",
+       "Encoding of this board's logs that have no byte order mark. It overrides data.encoding "
+       "of all jobs and models.",
+       "\"windows-1252\""},
+      encoding_rule(), [](auto& c) -> auto& { return c.encoding; });
   keys.integer(
       {"training.batch",
        "Batch size on this board; lower it if the board is too slow. 0 uses the job's batch size."},
@@ -155,8 +148,8 @@ std::optional<Shard> parse_shard(std::string_view text) {
   if (text.empty()) return Shard{};
   const auto slash = text.find('/');
   if (slash == std::string_view::npos) return std::nullopt;
-  const auto index = agent_config_detail::parse_count(text.substr(0, slash));
-  const auto count = agent_config_detail::parse_count(text.substr(slash + 1));
+  const auto index = from_text<std::size_t>(text.substr(0, slash));
+  const auto count = from_text<std::size_t>(text.substr(slash + 1));
   if (!index || !count || *index >= *count) return std::nullopt;
   if (*count > agent_config_detail::kShardsMax) return std::nullopt;
   return Shard{*index, *count};

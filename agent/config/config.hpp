@@ -8,10 +8,10 @@
 #include <string_view>
 
 #include "agent/guest/guest.hpp"
+#include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/config/rules.hpp"
-#include "core/base/data_files.hpp"
 
 namespace signet {
 
@@ -74,7 +74,7 @@ struct AgentConfig {
   std::map<std::string, std::string> renamed = {};
   PrivacyRules privacy = {};
   std::map<std::string, std::string> job_paths = {};  ///< in place of data_path, by the job's name
-  std::string encoding = {};  ///< of this board's logs; "": as the job says
+  std::string encoding = {};                          ///< of this board's logs; "": as the job says
 
   /// `files` with the column names and the encoding of this board's logs.
   DataFiles own_files(DataFiles files) const {

@@ -1,9 +1,9 @@
-#include <charconv>
 #include <cmath>
 #include <string>
 #include <string_view>
 
 #include "agent/config/config_keys.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "core/data/settings/spec.hpp"
 
@@ -16,11 +16,9 @@ using config::Value;
 /// Parses "90 days" or "90d". Unlike other durations, an age may exceed ten years.
 std::optional<Duration> parse_age(std::string_view text) {
   constexpr double kCountMax = 1'000'000;
-  double count = 0;
-  const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), count);
+  const double count = take_from_text<double>(text).value_or(0);
   const bool is_in_range = count > 0 && count <= kCountMax;
-  if (code != std::errc() || !is_in_range) return std::nullopt;
-  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+  if (!is_in_range) return std::nullopt;
   while (text.starts_with(' ')) text.remove_prefix(1);
   const std::int64_t unit_ms = parse_time_span("1 " + std::string(text)).value_or(0);
   const std::int64_t ms = std::llround(count * static_cast<double>(unit_ms));

@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
 
 #include "agent/config/config_keys.hpp"
+#include "core/base/from_text.hpp"
 
 namespace signet {
 
@@ -31,11 +31,10 @@ constexpr double kMemoryMin = 1e6, kMemoryMax = 1e15;
 std::optional<std::uint64_t> parse_memory(std::string_view text) {
   using namespace agent_memory_key;
   if (text.empty()) return 0;
-  double number = 0;
-  const char* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number);
-  if (read.ec != std::errc()) return std::nullopt;
-  std::string name(read.ptr, end);
+  const auto read = take_from_text<double>(text);
+  if (!read) return std::nullopt;
+  const double number = *read;
+  std::string name(text);
   name.erase(0, name.find_first_not_of(' ') == std::string::npos ? 0 : name.find_first_not_of(' '));
   for (char& c : name)
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');

@@ -16,8 +16,8 @@ namespace signet {
 class DataFile final : public ValueFile {
  public:
   /// Creates a file in `folder`, whose writes count for `budget`, if any. Fails like PlainFile.
-  static Result<std::shared_ptr<DataFile>> create(const std::string& folder,
-                                                  std::shared_ptr<DataWriteBudget> budget = nullptr);
+  static Result<std::shared_ptr<DataFile>> create(
+      const std::string& folder, std::shared_ptr<DataWriteBudget> budget = nullptr);
   /// Opens a file that keep() has renamed. Fails with Missing, or like PlainFile.
   static Result<std::shared_ptr<DataFile>> open(const std::string& path);
   DataFile(PlainFile file, std::uint64_t bytes_max, bool named)

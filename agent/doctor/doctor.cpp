@@ -19,6 +19,7 @@
 #include "agent/finder/finder.hpp"
 #include "agent/label/log_settings.hpp"
 #include "core/base/error.hpp"
+#include "core/input/reading.hpp"
 #include "core/input/sources.hpp"
 #include "core/kernels/tables.hpp"
 #include "core/platform/board.hpp"
@@ -30,7 +31,6 @@
 #include "core/platform/net/keys.hpp"
 #include "core/platform/process/environment.hpp"
 #include "core/platform/process/process.hpp"
-#include "core/input/reading.hpp"
 
 namespace signet {
 

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
 
 #include "agent/board/access_advice.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
@@ -34,10 +34,7 @@ std::string value_of(std::string_view shown, std::string_view key) {
 
 /// The value of a line "KEY=NUMBER"; 0 if there is none, or if it is a word such as "infinity".
 std::uint64_t number_of(std::string_view shown, std::string_view key) {
-  const std::string text = value_of(shown, key);
-  std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
+  return from_text<std::uint64_t>(value_of(shown, key)).value_or(0);
 }
 
 /// The lower one of the service's limits of memory, in bytes.

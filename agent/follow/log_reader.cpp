@@ -5,9 +5,9 @@
 
 #include "agent/board/access_advice.hpp"
 #include "core/base/error.hpp"
+#include "core/input/reading.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
-#include "core/input/reading.hpp"
 
 namespace signet {
 namespace {

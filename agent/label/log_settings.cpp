@@ -9,6 +9,7 @@
 #include "agent/data/file_stamps.hpp"
 #include "agent/label/log_dates.hpp"
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/periods/period_files.hpp"
@@ -20,7 +21,6 @@
 #include "core/input/table/numbered_columns.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/time_columns.hpp"
-#include "core/base/text.hpp"
 
 namespace signet {
 namespace log_settings_detail {

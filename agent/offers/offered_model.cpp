@@ -1,6 +1,5 @@
 #include "agent/offers/offered_model.hpp"
 
-#include <charconv>
 #include <utility>
 
 #include "agent/data/backbone_store.hpp"
@@ -10,6 +9,7 @@
 #include "agent/model/local_layers.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/from_text.hpp"
 #include "core/job/job_card.hpp"
 #include "core/model/file/external_file.hpp"
 #include "core/platform/files/files.hpp"
@@ -36,8 +36,8 @@ Result<TrainedModel> read_external_model(ByteView file, const Job& job) {
   ModelCard card = model_card(job);
   card.run = labels.run();
   card.round = labels.round();
-  const std::string merged = labels.text("buffers_round");
-  std::from_chars(merged.data(), merged.data() + merged.size(), external->tensors.buffers_round);
+  external->tensors.buffers_round =
+      from_text<std::uint64_t>(labels.text("buffers_round")).value_or(0);
   card.tensors = std::make_shared<const ExternalTensors>(std::move(external->tensors));
   return finished_model(std::move(card), std::move(external->parameters), nullptr);
 }

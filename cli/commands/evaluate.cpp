@@ -45,7 +45,8 @@ PredictOptions model_options(const EvaluateCommand& command) {
 
 /// None if the model has no threshold.
 Result<std::optional<double>> threshold_of(const EvaluateCommand& command, Predictor& predictor) {
-  auto threshold = find_threshold(model_options(command), logging_io(command.alarms.encoding), predictor);
+  auto threshold =
+      find_threshold(model_options(command), logging_io(command.alarms.encoding), predictor);
   const DataSpec& spec = predictor.card().data;
   if (!threshold || !command.labels || (*threshold && spec.format == "csv") || is_of_faults(spec))
     return threshold;
@@ -107,8 +108,8 @@ Result<Evaluation> evaluate_with_parts(const EvaluateCommand& command, Predictor
   // The parts would be read with their own labels.
   const bool has_other_labels = command.labels && is_of_faults(predictor.card().data);
   if (!has_other_labels)
-    evaluation->worst =
-        find_worst_part(predictor, command.data, files_in_encoding(command.alarms.encoding), !forecasts.empty());
+    evaluation->worst = find_worst_part(
+        predictor, command.data, files_in_encoding(command.alarms.encoding), !forecasts.empty());
   return evaluation;
 }
 
@@ -172,7 +173,7 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
                               .threshold = *threshold,
                               .fixed_threshold = command.alarms.fixed_threshold,
                               .labels = command.labels,
-.encoding = command.alarms.encoding});
+                              .encoding = command.alarms.encoding});
 }
 
 }  // namespace

@@ -10,7 +10,10 @@ namespace signet {
 
 /// For commands that prepare a model as `predict` does, but print no predictions.
 inline PredictIo logging_io(const std::string& encoding = "") {
-  return {files_in_encoding(encoding), {}, [](const std::string& text) { log_warning("{}", text); }, {}};
+  return {files_in_encoding(encoding),
+          {},
+          [](const std::string& text) { log_warning("{}", text); },
+          {}};
 }
 
 }  // namespace signet

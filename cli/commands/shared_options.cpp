@@ -1,9 +1,9 @@
 #include "cli/commands/shared_options.hpp"
 
-#include <charconv>
 #include <memory>
 
 #include "coordinator/control/orders.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 
@@ -85,16 +85,14 @@ void add_model_options(Command& command, std::string& model, std::optional<std::
 std::optional<std::int64_t> parse_age(const std::string& option, std::string_view text,
                                       std::string& errors) {
   constexpr std::int64_t kMinute = 60, kHour = 60 * kMinute, kDay = 24 * kHour;
-  std::int64_t count = 0;
-  const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), count);
-  const std::string_view unit = text.substr(static_cast<std::size_t>(end - text.data()));
+  std::string_view unit = text;
+  const std::int64_t count = take_from_text<std::int64_t>(unit).value_or(0);
   for (const auto& [name, length] : {std::pair<std::string_view, std::int64_t>{"s", 1},
                                      {"m", kMinute},
                                      {"h", kHour},
                                      {"d", kDay},
                                      {"w", 7 * kDay}})
-    if (code == std::errc() && unit == name && count >= 1 && count <= kTokenLifeMaxS / length)
-      return count * length;
+    if (unit == name && count >= 1 && count <= kTokenLifeMaxS / length) return count * length;
   append_line(errors, option + ": " + quoted_text(text) +
                           " is not allowed; give a whole number and a unit (s, m, h, d or w), such "
                           "as 7d; the maximum is 3650 days");

@@ -30,6 +30,7 @@
 #include "core/data/settings/media_words.hpp"
 #include "core/data/training_draws.hpp"
 #include "core/input/bytes/file_names.hpp"
+#include "core/input/bytes/file_text.hpp"
 #include "core/input/description.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/known_table.hpp"
@@ -46,7 +47,6 @@
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
-#include "core/input/bytes/file_text.hpp"
 
 namespace signet {
 namespace init_detail {

@@ -7,13 +7,13 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/file_text.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/table.hpp"
-#include "core/base/error.hpp"
 
 namespace signet {
 namespace table_survey_detail {
@@ -77,8 +77,8 @@ class Collector {
       return invalid_name(reading, *start, *name);
     survey_.file_starts.push_back(survey_.rows);
     use_columns(*found, begins_with_dates(*start));
-    const Status read =
-        table->read_records([&](const CsvRecord& r) { return add(reading, r); }, [] { return Status(); });
+    const Status read = table->read_records([&](const CsvRecord& r) { return add(reading, r); },
+                                            [] { return Status(); });
     return is_full_ ? Status() : read;
   }
 

@@ -30,7 +30,7 @@ struct PlotInput {
   std::optional<double> threshold = {};  ///< see find_threshold()
   bool fixed_threshold = false;
   std::optional<std::string> labels = {};  ///< see count_alarms()
-  std::string encoding = {};  ///< of the sources; "": as the model says
+  std::string encoding = {};               ///< of the sources; "": as the model says
 };
 
 /// The picture of a model's result on the data of one or more boards.

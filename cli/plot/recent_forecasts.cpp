@@ -116,7 +116,8 @@ Result<std::vector<RecentForecasts>> recent_forecasts(const PlotInput& input,
   recent_forecasts_detail::Collector collector(input);
   AnswerReader reader(input.predictor, {coverage},
                       [&](const AnswerBatch& batch) { collector.add(batch); });
-  if (auto read = reader.read(*input.sources, files_in_encoding(input.encoding)); !read) return read.error();
+  if (auto read = reader.read(*input.sources, files_in_encoding(input.encoding)); !read)
+    return read.error();
   return collector.finish();
 }
 

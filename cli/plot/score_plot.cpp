@@ -108,8 +108,9 @@ class ScorePlot final : public Plot {
                              phase == AlarmPhase::Start || phase == AlarmPhase::On,
                              sample.is_fault});
     };
-    const auto counts = count_alarms(input.predictor, {{}, input.threshold, input.fixed_threshold},
-                                     *input.sources, input.labels, files_in_encoding(input.encoding), visit);
+    const auto counts =
+        count_alarms(input.predictor, {{}, input.threshold, input.fixed_threshold}, *input.sources,
+                     input.labels, files_in_encoding(input.encoding), visit);
     if (!counts) return counts.error();
     counts_ = *counts;
     for (ScoredLog& log : logs) logs_.push_back(std::move(log));

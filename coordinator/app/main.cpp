@@ -7,10 +7,10 @@
 #include "coordinator/config/announcement.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/process/converters.hpp"
 #include "core/platform/process/out_of_memory.hpp"
 #include "core/platform/process/process.hpp"
 #include "core/platform/process/restarts.hpp"
-#include "core/platform/process/converters.hpp"
 
 namespace signet {
 

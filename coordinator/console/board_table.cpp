@@ -55,7 +55,7 @@ std::string board_table(const AdaptedResults& results, const Quality& quality, S
   constexpr const char* kRow = "  {:<{}} {:>8} {:>11} {:>11}\n";
   const auto figure = [&](const ModelScore& score) {
     return measure != ScoreStyle::Usual && score.accuracy ? wrong_in_1000(*score.accuracy)
-                                                       : score_figure(score, quality.targets);
+                                                          : score_figure(score, quality.targets);
   };
   const std::string title =
       measure == ScoreStyle::Usual

@@ -22,7 +22,8 @@ std::string score_row(const char* label, const ModelScore& score, const Quality&
 }
 
 /// The best model is the one with the lowest loss, so a squared error is shown as well.
-std::string with_rms(const ModelScore& score, const Quality& q, ScoreStyle measure = ScoreStyle::Usual) {
+std::string with_rms(const ModelScore& score, const Quality& q,
+                     ScoreStyle measure = ScoreStyle::Usual) {
   const std::string text = score_text(score, q.targets, measure);
   const auto rms = score.rms_error();
   return score.mean_error && rms ? text + ", RMS " + human_error(*rms) : text;

@@ -1,9 +1,10 @@
 #include "coordinator/deployment/deployments.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
+
+#include "core/base/from_text.hpp"
 
 namespace signet {
 namespace deployments_detail {
@@ -249,10 +250,9 @@ std::string Deployments::deployed_run(const std::string& job) const {
 bool Deployments::is_rollback(const SavedOffer& offer) const {
   const JobRecord* known = job(offer.offer.job);
   if (offer.automatic || known == nullptr) return false;
-  const std::string& name = offer.offer.run_name;
-  std::uint64_t number = 0;
-  const auto parsed = std::from_chars(name.data(), name.data() + name.size(), number);
-  return parsed.ec == std::errc() && number < known->good_run;
+  std::string_view name = offer.offer.run_name;
+  const auto number = take_from_text<std::uint64_t>(name);
+  return number && *number < known->good_run;
 }
 
 const SavedOffer* Deployments::rollback_of(const std::string& job, const std::string& board) const {

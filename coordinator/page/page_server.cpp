@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 #include <fstream>
 #include <functional>
@@ -19,6 +18,7 @@
 #include "coordinator/page/metrics.hpp"
 #include "coordinator/page/page_files.hpp"
 #include "coordinator/page/page_json.hpp"
+#include "core/base/from_text.hpp"
 #include "core/platform/clock.hpp"
 
 namespace signet {
@@ -136,8 +136,8 @@ FleetSelection selection_of(const mg_connection* connection) {
   FleetSelection selection{field(connection, "find").value_or(""),
                            field(connection, "name").value_or("")};
   selection.job = field(connection, "job");
-  const std::string count = field(connection, "count").value_or("");
-  std::from_chars(count.data(), count.data() + count.size(), selection.count_max);
+  selection.count_max =
+      from_text<std::size_t>(field(connection, "count").value_or("")).value_or(selection.count_max);
   return selection;
 }
 

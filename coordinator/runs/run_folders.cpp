@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <filesystem>
 #include <sstream>
 #include <system_error>
 #include <utility>
 
 #include "core/base/error.hpp"
+#include "core/base/from_text.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
 #include "core/platform/system_error.hpp"
@@ -24,8 +24,7 @@ constexpr const char* kWithheld = "/withheld.txt";
 
 /// 0 unless `text` is a number as std::to_string() writes it.
 std::uint64_t number_in(std::string_view text) {
-  std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
+  const std::uint64_t number = from_text<std::uint64_t>(text).value_or(0);
   return std::to_string(number) == text ? number : 0;
 }
 

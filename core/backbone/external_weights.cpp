@@ -1,7 +1,6 @@
 #include "core/backbone/external_weights.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <optional>
 #include <string>
@@ -10,6 +9,7 @@
 #include "core/backbone/onnx_file.hpp"
 #include "core/backbone/protobuf.hpp"
 #include "core/base/error.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "core/data/settings/media_words.hpp"
 
@@ -56,10 +56,7 @@ class WeightsMerger {
   }
 
   static std::uint64_t number_of(std::string_view text, std::uint64_t otherwise) {
-    if (text.empty()) return otherwise;
-    std::uint64_t number = 0;
-    const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return code == std::errc() && end == text.data() + text.size() ? number : UINT64_MAX;
+    return text.empty() ? otherwise : from_text<std::uint64_t>(text).value_or(UINT64_MAX);
   }
 
   Result<ByteView> values_of(Entries& entries) {

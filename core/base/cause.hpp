@@ -20,7 +20,7 @@ enum class Cause : std::uint8_t {
   NotFinite,
   ColumnNotInHeader,
   EmptyTable,
-  NoHeader,  ///< a table begins with a row of values
+  NoHeader,     ///< a table begins with a row of values
   InvalidText,  ///< a name or label is not valid in the encoding of its file
   Truncated,
   Damaged,

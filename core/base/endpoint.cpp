@@ -1,10 +1,10 @@
 #include "core/base/endpoint.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <system_error>
 
 #include "core/base/error.hpp"
+#include "core/base/from_text.hpp"
 
 namespace signet {
 
@@ -47,12 +47,9 @@ Result<Endpoint> parse_endpoint(std::string_view text) {
     return malformed_endpoint(text, "it has no port");
   const std::string_view host = rest.substr(0, colon), digits = rest.substr(colon + 1);
   if (const char* objection = objection_to_host(host)) return malformed_endpoint(text, objection);
-  std::uint16_t port = 0;
-  const char* end = digits.data() + digits.size();
-  const auto [stop, failed] = std::from_chars(digits.data(), end, port);
-  if (failed != std::errc() || stop != end)
-    return malformed_endpoint(text, "its port is not a number from 0 to 65535");
-  return Endpoint{std::string(host), port};
+  const auto port = from_text<std::uint16_t>(digits);
+  if (!port) return malformed_endpoint(text, "its port is not a number from 0 to 65535");
+  return Endpoint{std::string(host), *port};
 }
 
 }  // namespace signet

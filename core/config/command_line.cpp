@@ -1,8 +1,8 @@
 #include "core/config/command_line.hpp"
 
-#include <charconv>
 #include <cmath>
 
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "core/input/bytes/file_text.hpp"
 
@@ -22,10 +22,7 @@ void append_line(std::string& message, const std::string& line) {
 void parse_integer(const char* option, const std::optional<std::string>& text,
                    std::optional<std::int64_t>& into, std::string& message) {
   if (!text) return;
-  std::int64_t number = 0;
-  const auto* end = text->data() + text->size();
-  const auto [stop, error] = std::from_chars(text->data(), end, number);
-  if (error == std::errc() && stop == end)
+  if (const auto number = from_text<std::int64_t>(*text))
     into = number;
   else
     append_line(message, std::string(option) + ": is " + quoted_text(*text) +
@@ -35,10 +32,7 @@ void parse_integer(const char* option, const std::optional<std::string>& text,
 void parse_number(const char* option, const std::optional<std::string>& text,
                   std::optional<double>& into, std::string& message) {
   if (!text) return;
-  double number = 0;
-  const auto* end = text->data() + text->size();
-  const auto [stop, error] = std::from_chars(text->data(), end, number);
-  if (error == std::errc() && stop == end && std::isfinite(number))
+  if (const auto number = from_text<double>(*text); number && std::isfinite(*number))
     into = number;
   else
     append_line(message, std::string(option) + ": is " + quoted_text(*text) +

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/input/bytes/file_text.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/input/bytes/file_text.hpp"
 
 namespace signet::config {
 

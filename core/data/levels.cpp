@@ -1,7 +1,6 @@
 #include "core/data/levels.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <utility>
 #include <variant>
@@ -9,6 +8,7 @@
 #include "core/base/cause.hpp"
 #include "core/base/check.hpp"
 #include "core/base/error.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/median.hpp"
 #include "core/base/random.hpp"
 #include "core/base/text.hpp"
@@ -88,10 +88,8 @@ std::optional<std::int32_t> label_named(const std::string& name,
                                         const std::vector<std::string>& classes) {
   if (const auto found = std::ranges::find(classes, name); found != classes.end())
     return static_cast<std::int32_t>(found - classes.begin());
-  std::int32_t number = 0;
-  const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), number);
-  const bool is_number = error == std::errc() && end == name.data() + name.size() && number >= 0;
-  return classes.empty() && is_number ? std::optional(number) : std::nullopt;
+  const auto number = from_text<std::int32_t>(name);
+  return classes.empty() && number >= 0 ? number : std::nullopt;
 }
 
 std::vector<std::size_t> normal_samples(const Dataset& data, const DataSpec& spec) {

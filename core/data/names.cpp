@@ -1,13 +1,13 @@
 #include "core/data/names.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
 
 #include "core/base/error.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
@@ -43,13 +43,6 @@ unsigned lower_letter(unsigned c) {
   if (in(0x400, 0x40F)) return c + 0x50;
   if (in(0x100, 0x12F) || in(0x132, 0x137) || in(0x14A, 0x177)) return c | 1U;
   return in(0x139, 0x148) || in(0x179, 0x17E) ? c + c % 2 : c;
-}
-
-std::optional<double> number_in(const std::string& name) {
-  double value = 0;
-  const char* end = name.data() + name.size();
-  const auto read = std::from_chars(name.data(), end, value);
-  return read.ec == std::errc() && read.ptr == end ? std::optional(value) : std::nullopt;
 }
 
 }  // namespace
@@ -118,7 +111,7 @@ void sort_classes(std::vector<std::string>& names) {
   names.erase(std::unique(names.begin(), names.end()), names.end());
   std::vector<std::pair<double, std::string>> numbered;
   for (const std::string& name : names) {
-    const auto number = number_in(name);
+    const auto number = from_text<double>(name);
     if (!number || !(*number == *number)) return;  // a word, or "nan"
     numbered.emplace_back(*number, name);
   }

@@ -1,27 +1,15 @@
 #include "core/export/model_labels.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <cstring>
 #include <utility>
 
+#include "core/base/from_text.hpp"
 #include "core/config/text.hpp"
 #include "core/platform/files/files.hpp"
 
 namespace signet {
-
-namespace {
-
-template <typename Number>
-std::optional<Number> parse_number(const std::string& text) {
-  Number number{};
-  const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (failed != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return number;
-}
-
-}  // namespace
 
 std::string ModelLabels::text(std::string_view key) const {
   const auto found = std::ranges::find(metadata, key, &Metadata::value_type::first);
@@ -29,13 +17,13 @@ std::string ModelLabels::text(std::string_view key) const {
 }
 
 std::uint64_t ModelLabels::round() const {
-  return parse_number<std::uint64_t>(text("round")).value_or(0);
+  return from_text<std::uint64_t>(text("round")).value_or(0);
 }
 
 ModelScore ModelLabels::score() const {
-  return {parse_number<double>(text("test_accuracy")), parse_number<double>(text("test_loss")),
-          parse_number<double>(text("test_mean_error")),
-          parse_number<double>(text("test_balanced_accuracy"))};
+  return {from_text<double>(text("test_accuracy")), from_text<double>(text("test_loss")),
+          from_text<double>(text("test_mean_error")),
+          from_text<double>(text("test_balanced_accuracy"))};
 }
 
 std::optional<ModelLabels> read_labels(const std::string& path) {

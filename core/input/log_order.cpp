@@ -48,7 +48,7 @@ std::vector<DatedTable> read_spans(const DataSpec& spec, const DataFiles& files,
                             files.list,
                             {},
                             files.renamed,
- files.encoding};
+                            files.encoding};
   Reading reading{spec, shortened, {.answers = false, .several = true}};
   std::vector<DatedTable> tables;
   for (const Source& source : sources) {

@@ -12,12 +12,12 @@
 #include "core/data/settings/keys.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/data/whitening.hpp"
+#include "core/input/bytes/file_text.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/job/privacy_checks.hpp"
 #include "core/job/result_stops.hpp"
 #include "core/job/rotated_checks.hpp"
 #include "core/model/spec.hpp"
-#include "core/input/bytes/file_text.hpp"
 
 namespace signet {
 

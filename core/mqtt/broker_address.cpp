@@ -1,9 +1,9 @@
 #include "core/mqtt/broker_address.hpp"
 
-#include <charconv>
 #include <utility>
 
 #include "core/base/endpoint.hpp"
+#include "core/base/from_text.hpp"
 
 namespace signet {
 
@@ -18,9 +18,8 @@ std::optional<std::string> without_escapes(std::string_view text) {
       continue;
     }
     const std::string_view digits = text.substr(at + 1, 2);
-    unsigned code = 0;
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), code, 16);
-    if (digits.size() != 2 || read.ptr != digits.data() + 2 || code == 0) return std::nullopt;
+    const unsigned code = from_text<unsigned>(digits, 16).value_or(0);
+    if (digits.size() != 2 || code == 0) return std::nullopt;
     plain += static_cast<char>(code);
     at += 2;
   }

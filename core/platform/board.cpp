@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <thread>
 
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "core/base/bytes.hpp"
+#include "core/base/from_text.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/process/control_group.hpp"
 #include "core/platform/system_error.hpp"
@@ -53,14 +53,12 @@ std::string text_or_nothing(const std::string& path) {
 }  // namespace
 
 Result<std::uint64_t> parse_memory_available(std::string_view meminfo) {
-  const std::string_view value = value_after(meminfo, "MemAvailable");
-  std::uint64_t kibibytes = 0;
-  const char* end = value.data() + value.size();
-  const auto [rest, failed] = std::from_chars(value.data(), end, kibibytes);
-  if (failed != std::errc() || std::string_view(rest, end) != " kB")
+  std::string_view value = value_after(meminfo, "MemAvailable");
+  const auto kibibytes = take_from_text<std::uint64_t>(value);
+  if (!kibibytes || value != " kB")
     return Error{ErrorKind::Malformed,
                  "/proc/meminfo: no readable line \"MemAvailable: <number> kB\""};
-  return kibibytes * 1024;
+  return *kibibytes * 1024;
 }
 
 Result<std::uint64_t> memory_available() {

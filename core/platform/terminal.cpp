@@ -1,12 +1,12 @@
 #include "core/platform/terminal.hpp"
 
-#include <charconv>
 #include <cstdlib>
 #include <string_view>
 
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "core/base/from_text.hpp"
 #include "core/platform/process/environment.hpp"
 
 namespace signet {
@@ -30,11 +30,8 @@ std::size_t terminal_columns() {
   constexpr std::size_t kCustomary = 80;
   const char* set = std::getenv("COLUMNS");
   if (set == nullptr) return kCustomary;
-  const std::string_view text(set);
-  std::size_t columns = 0;
-  const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), columns);
-  const bool whole = failed == std::errc() && end == text.data() + text.size();
-  return whole && columns > 0 ? columns : kCustomary;
+  const std::size_t columns = from_text<std::size_t>(set).value_or(0);
+  return columns > 0 ? columns : kCustomary;
 }
 
 }  // namespace signet

@@ -28,7 +28,7 @@ struct PredictOptions {
   std::optional<std::string> known = {};  ///< a file with the columns of data.known
   bool last = false;                      ///< only the newest prediction of each group is printed
   bool alarms = false;                    ///< one line is printed for each alarm, not each sample
-  std::string encoding = {};  ///< for DataFiles::encoding
+  std::string encoding = {};              ///< for DataFiles::encoding
 };
 
 /// Input and output of the command.

@@ -7,6 +7,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/from_text.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/settings/media_words.hpp"
 #include "core/data/settings/steps.hpp"
@@ -324,9 +325,7 @@ std::vector<Field> alarm_fields(const ModelCard& card, const FaultAlarm& alarm) 
 }  // namespace prediction_text_detail
 
 std::string csv_field(std::string_view text) {
-  double number = 0;
-  const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_number = code == std::errc() && end == text.data() + text.size();
+  const bool is_number = from_text<double>(text).has_value();
   const bool is_formula =
       !is_number && text.find_first_of("=+-@\t\r") == 0;  // these begin a formula in spreadsheets
   std::string field = is_formula ? "'" : "";

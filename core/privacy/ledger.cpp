@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/digest.hpp"
+#include "core/base/from_text.hpp"
 
 namespace signet {
 
@@ -24,9 +25,9 @@ template <typename Number, typename... Base>
 bool take(std::string_view& rest, std::string_view label, Number& number, Base... base) {
   if (!rest.starts_with(label)) return false;
   rest.remove_prefix(label.size());
-  const auto [end, code] = std::from_chars(rest.data(), rest.data() + rest.size(), number, base...);
-  rest.remove_prefix(static_cast<std::size_t>(end - rest.data()));
-  return code == std::errc();
+  const auto read = take_from_text<Number>(rest, base...);
+  number = read.value_or(number);
+  return read.has_value();
 }
 
 bool is_valid(Mechanism mechanism) {

@@ -1,7 +1,7 @@
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
+#include "core/base/from_text.hpp"
 #include "core/base/name.hpp"
 #include "core/base/text.hpp"
 #include "core/wire/aligned_header.hpp"
@@ -212,9 +212,7 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
 }  // namespace model_codec_detail
 
 RunId parse_run_id(std::string_view text) {
-  RunId run;
-  std::from_chars(text.data(), text.data() + text.size(), run.value, 16);
-  return run;
+  return {take_from_text<std::uint64_t>(text, 16).value_or(0)};
 }
 
 Bytes encode_model_message(const ModelMessage& message) {

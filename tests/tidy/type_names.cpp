@@ -36,8 +36,8 @@ std::vector<Definition> types_of(const SourceFile& file) {
   std::vector<Definition> types;
   std::vector<std::string> prefixes{""};  // of the open namespaces
   std::size_t other_braces = 0;
-  for (std::size_t begin = 0, end = 0; (end = code.find_first_of("{};", begin)) != std::string::npos;
-       begin = end + 1) {
+  for (std::size_t begin = 0, end = 0;
+       (end = code.find_first_of("{};", begin)) != std::string::npos; begin = end + 1) {
     if (code[end] == '{' && other_braces == 0) {
       const std::string head = code.substr(begin, end - begin);
       if (const auto name = namespace_opened_by(head)) {
@@ -68,7 +68,8 @@ Findings check_type_names(const std::vector<SourceFile>& tree) {
     for (const auto& [name, line] : type_names_detail::types_of(file))
       if (const std::string& first = paths.try_emplace(name, file.path).first->second;
           first != file.path)
-        findings.push_back({file.path, line, name + " is also defined in " + first + "; rename one"});
+        findings.push_back(
+            {file.path, line, name + " is also defined in " + first + "; rename one"});
   }
   return findings;
 }

@@ -18,9 +18,9 @@ namespace signet {
 class DataCache final : public ReadingCache {
  public:
   struct Settings {
-    std::uint64_t name;   ///< identifies the data's path and settings
+    std::uint64_t name;       ///< identifies the data's path and settings
     DataWriteBudget* budget;  ///< null: nothing is written
-    bool is_renewal;      ///< logs may be read every few seconds then, and add nothing
+    bool is_renewal;          ///< logs may be read every few seconds then, and add nothing
   };
 
   /// For data that are not worth it, it only deletes old files. `files` are all at the path.

@@ -26,8 +26,8 @@ class RecordLog {
 
   /// It only reads if `budget` is null, or while another object writes. Its index takes at most
   /// `memory_max` bytes. Fails like PlainFile.
-  static Result<RecordLog> open(const std::string& folder, std::uint64_t name, DataWriteBudget* budget,
-                                std::uint64_t memory_max);
+  static Result<RecordLog> open(const std::string& folder, std::uint64_t name,
+                                DataWriteBudget* budget, std::uint64_t memory_max);
 
   /// Deletes this log, if it exists, and the folder's old ones. Fails like remove_file().
   static Status remove(const std::string& folder, std::uint64_t name);

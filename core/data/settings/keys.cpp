@@ -312,7 +312,8 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 10,
        .changes_inputs = true,
-       .help = "Encoding of logs that have no byte order mark. A board's data.encoding overrides it.",
+       .help =
+           "Encoding of logs that have no byte order mark. A board's data.encoding overrides it.",
        .example = R"("windows-1252")",
        .default_text = "UTF-8",
        .may_change = true},

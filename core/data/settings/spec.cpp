@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
 #include <limits>
 #include <set>
+
+#include "core/base/from_text.hpp"
 
 namespace signet {
 namespace {
@@ -40,10 +41,7 @@ std::vector<std::string> listed_features(const DataSpec& spec) {
 
 std::optional<std::int64_t> parse_time_span(std::string_view text) {
   constexpr double ms_max = 3660 * 86'400'000.0;
-  double count = 0;
-  const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), count);
-  if (code != std::errc()) return std::nullopt;
-  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+  const double count = take_from_text<double>(text).value_or(0);
   if (text.starts_with(' ')) text.remove_prefix(1);
   const std::string_view singular = text.substr(0, text.size() - (text.ends_with('s') ? 1 : 0));
   for (const TimeUnit& unit : kTimeUnits) {
@@ -100,12 +98,9 @@ std::vector<float> missing_numbers(const DataSpec& spec) {
   std::vector<float> numbers;
   for (std::string code : spec.missing_codes) {
     std::ranges::replace(code, ',', '.');
-    const char* end = code.data() + code.size();
-    double number = 0;
-    const auto read = std::from_chars(code.data() + (code.starts_with('+') ? 1 : 0), end, number);
-    if (read.ec == std::errc() && read.ptr == end &&
-        std::abs(number) <= double{std::numeric_limits<float>::max()})
-      numbers.push_back(static_cast<float>(number));
+    const auto number = from_text<double>(code.substr(code.starts_with('+') ? 1 : 0));
+    if (number && std::abs(*number) <= double{std::numeric_limits<float>::max()})
+      numbers.push_back(static_cast<float>(*number));
   }
   return numbers;
 }

@@ -110,7 +110,7 @@ struct TableSpec {
   /// The features that the model gets as logarithms; see core/data/derived/logarithms.hpp.
   std::vector<std::string> logarithms = {};
   std::string time_from = {};  ///< builds the times from columns, as in "{date} {hour}:00"
-  std::string encoding = {};  ///< of logs without a byte order mark, for iconv; "": UTF-8
+  std::string encoding = {};   ///< of logs without a byte order mark, for iconv; "": UTF-8
 
   bool resamples() const { return resampling != Resampling::None; }
   bool operator==(const TableSpec&) const = default;

@@ -1,12 +1,12 @@
 #include "core/data/settings/steps.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <functional>
 #include <numeric>
 #include <optional>
 
 #include "core/base/error.hpp"
+#include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "core/data/settings/key_types.hpp"
 
@@ -44,9 +44,9 @@ class StepsReader {
   std::optional<std::int64_t> value_of(std::string_view part) {
     while (part.starts_with(' ')) part.remove_prefix(1);
     while (part.ends_with(' ')) part.remove_suffix(1);
-    std::int64_t rows = 0;
-    const auto [end, code] = std::from_chars(part.data(), part.data() + part.size(), rows);
-    const bool is_rows = code == std::errc() && end == part.data() + part.size();
+    const auto whole = from_text<std::int64_t>(part);
+    const std::int64_t rows = whole.value_or(0);
+    const bool is_rows = whole.has_value();
     if (in_rows_.value_or(is_rows) != is_rows) return std::nullopt;
     in_rows_ = is_rows;
     if (!is_rows) return parse_time_span(part);

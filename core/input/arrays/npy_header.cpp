@@ -1,6 +1,6 @@
 #include "core/input/arrays/npy_header.hpp"
 
-#include <charconv>
+#include "core/base/from_text.hpp"
 
 namespace signet {
 namespace {
@@ -87,12 +87,10 @@ class NpyHeaderText {
     if (!take('(')) return false;
     while (!take(')')) {
       skip_space();
-      std::size_t n = 0;
-      const auto [end, code] = std::from_chars(rest_.data(), rest_.data() + rest_.size(), n);
-      if (code != std::errc()) return false;
-      rest_.remove_prefix(static_cast<std::size_t>(end - rest_.data()));
+      const auto n = take_from_text<std::size_t>(rest_);
+      if (!n) return false;
       take('L');  // suffix of long integers in Python 2
-      header.shape.push_back(n);
+      header.shape.push_back(*n);
       if (!take(',') && !next_is(')')) return false;
     }
     return true;

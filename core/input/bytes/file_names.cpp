@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <tuple>
 #include <utility>
 
+#include "core/base/from_text.hpp"
 #include "core/data/names.hpp"
 #include "core/input/bytes/composed_text.hpp"
 
@@ -29,9 +29,9 @@ std::string padded_numbers(std::string_view name) {
 /// A higher count, as in ".2", is older; a higher date is newer.
 std::tuple<std::string, bool, int, std::string> age_key(const std::string& name) {
   const std::string base = unrotated(name), suffix = without_gz(name).substr(base.size());
-  int count = 0;
-  if (suffix.starts_with('.') && suffix.size() <= 5)
-    std::from_chars(suffix.data() + 1, suffix.data() + suffix.size(), count);
+  std::string_view digits;
+  if (suffix.starts_with('.') && suffix.size() <= 5) digits = std::string_view(suffix).substr(1);
+  const int count = take_from_text<int>(digits).value_or(0);
   return {padded_numbers(base), suffix.empty(), -count, padded_numbers(suffix)};
 }
 

@@ -21,11 +21,10 @@ struct ByteOrderMark {
 };
 
 /// A mark precedes those with which it begins.
-constexpr std::array kMarks{ByteOrderMark{"\xEF\xBB\xBF", ""},
-                            ByteOrderMark{"\xFF\xFE\0\0"sv, "UTF-32LE"},
-                            ByteOrderMark{"\0\0\xFE\xFF"sv, "UTF-32BE"},
-                            ByteOrderMark{"\xFF\xFE", "UTF-16LE"},
-                            ByteOrderMark{"\xFE\xFF", "UTF-16BE"}};
+constexpr std::array kMarks{
+    ByteOrderMark{"\xEF\xBB\xBF", ""}, ByteOrderMark{"\xFF\xFE\0\0"sv, "UTF-32LE"},
+    ByteOrderMark{"\0\0\xFE\xFF"sv, "UTF-32BE"}, ByteOrderMark{"\xFF\xFE", "UTF-16LE"},
+    ByteOrderMark{"\xFE\xFF", "UTF-16BE"}};
 
 constexpr char kInvalidByte = '\xFF';  // No UTF-8 has it.
 

@@ -72,9 +72,7 @@ class Vocabulary {
   /// A single word, such as "on", would give a constant input if all others were missing.
   bool is_flag() const { return category_.words.size() == 1; }
 
-  static std::string word_of(std::string_view cell) {
-    return plain_word(composed(trimmed(cell)));
-  }
+  static std::string word_of(std::string_view cell) { return plain_word(composed(trimmed(cell))); }
 
   std::int32_t number_of(std::string_view cell) const {
     const std::string word = word_of(cell);

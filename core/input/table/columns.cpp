@@ -215,7 +215,8 @@ class ColumnFinder {
 
   Error invalid_unit(const std::string& unit) const {
     const auto first = std::ranges::find_if(start_.below, [&](const TableLine& line) {
-      return std::ranges::any_of(line.cells, [&](const auto& cell) { return cell.ends_with(unit); });
+      return std::ranges::any_of(line.cells,
+                                 [&](const auto& cell) { return cell.ends_with(unit); });
     });
     return with_place({start_.file, first != start_.below.end() ? first->number : 0},
                       invalid_text("the unit", unit, reading_.encoding()));

@@ -30,16 +30,14 @@ bool equals_any_case(std::string_view text, std::string_view lower_case) {
   return std::ranges::equal(text, lower_case, {}, lower);
 }
 
-/// Parses all of `text` with from_chars().
 std::optional<double> parse_plain(std::string_view text) {
   double value = 0;
   const char* end = text.data() + text.size();
+  // Unlike from_text(), this takes a value that is too small or too large for a double. It becomes
+  // 0 or infinite, as in other parsers.
   const auto [stop, code] = std::from_chars(text.data(), end, value);
   if (stop != end || code == std::errc::invalid_argument) return std::nullopt;
-  // A value that is too small or too large for a double becomes 0 or infinite, as in other parsers.
-  if (code == std::errc::result_out_of_range)
-    return std::strtod(std::string(text).c_str(), nullptr);
-  return value;
+  return code == std::errc() ? value : std::strtod(std::string(text).c_str(), nullptr);
 }
 
 /// True for the digits before a decimal separator: "1", "12", "1234", or "1,234,567" with `sign` as

@@ -14,8 +14,8 @@
 
 namespace signet {
 
-/// A file or pipe of CSV or JSON lines as it is written, in Reading::encoding(). It keeps one piece in
-/// memory. It skips the repeated rows of Reading::source.
+/// A file or pipe of CSV or JSON lines as it is written, in Reading::encoding(). It keeps one piece
+/// in memory. It skips the repeated rows of Reading::source.
 class CsvTable final : public Table {
  public:
   CsvTable(Reading& reading, ByteStream& bytes);

@@ -8,13 +8,13 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/data/names.hpp"
+#include "core/data/settings/time_pattern.hpp"
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/written_time.hpp"
-#include "core/base/error.hpp"
-#include "core/base/text.hpp"
-#include "core/data/settings/time_pattern.hpp"
 
 namespace signet {
 namespace {

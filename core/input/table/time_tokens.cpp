@@ -1,7 +1,8 @@
 #include "core/input/table/time_tokens.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "core/base/from_text.hpp"
 
 namespace signet {
 namespace time_tokens_detail {
@@ -49,7 +50,7 @@ void TimeTokenList::add(std::string_view text) {
   TimeToken& token = tokens_[count_++];
   token.text = text;
   if (token.is_digits() && text.size() <= digits_max)
-    std::from_chars(text.data(), text.data() + text.size(), token.number);
+    token.number = from_text<decltype(token.number)>(text).value_or(token.number);
 }
 
 }  // namespace signet

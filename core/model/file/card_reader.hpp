@@ -1,7 +1,6 @@
 #pragma once
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <functional>
 #include <optional>
@@ -11,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/from_text.hpp"
 #include "core/base/json.hpp"
 #include "core/base/result.hpp"
 #include "core/base/text.hpp"
@@ -103,11 +103,9 @@ class CardReader {
   std::uint64_t count(std::string_view key) {
     const std::string* found = find(key);
     if (found == nullptr) return 0;
-    std::uint64_t value = 0;
-    const char* end = found->data() + found->size();
-    const auto [stop, code] = std::from_chars(found->data(), end, value);
-    if (code != std::errc() || stop != end) malformed(key, "is not an integer");
-    return value;
+    const auto value = from_text<std::uint64_t>(*found);
+    if (!value) malformed(key, "is not an integer");
+    return value.value_or(0);
   }
 
  private:

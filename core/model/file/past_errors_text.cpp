@@ -7,6 +7,7 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/from_text.hpp"
 #include "core/base/json.hpp"
 
 namespace signet {
@@ -58,14 +59,12 @@ std::optional<PastErrors> parse_past_errors(std::string_view text, std::size_t w
   if (!json.is_object()) return std::nullopt;
   PastErrors errors;
   for (const auto& [name, rows] : json.items()) {
-    std::uint32_t group = 0;
-    const auto [end, code] = std::from_chars(name.data(), name.data() + name.size(), group);
-    if (code != std::errc() || end != name.data() + name.size() || !rows.is_array())
-      return std::nullopt;
+    const auto group = from_text<std::uint32_t>(name);
+    if (!group || !rows.is_array()) return std::nullopt;
     for (const Json& each : rows) {
       auto row = past_errors_text_detail::row_of(each, width);
       if (!row) return std::nullopt;
-      errors[group].push_back(*std::move(row));
+      errors[*group].push_back(*std::move(row));
     }
   }
   return errors;

@@ -1,7 +1,8 @@
 #include "core/platform/files/mounts.hpp"
 
-#include <charconv>
 #include <sstream>
+
+#include "core/base/from_text.hpp"
 
 namespace signet {
 namespace mounts_detail {
@@ -10,12 +11,10 @@ namespace mounts_detail {
 std::string unescaped(std::string_view text) {
   std::string plain;
   for (std::size_t at = 0; at < text.size(); ++at) {
-    unsigned code = 0;
-    const char* digits = text.data() + at + 1;
-    const bool escaped = text[at] == '\\' && at + 3 < text.size() &&
-                         std::from_chars(digits, digits + 3, code, 8).ptr == digits + 3;
-    plain += escaped ? static_cast<char>(code) : text[at];
-    at += escaped ? 3 : 0;
+    const bool may_escape = text[at] == '\\' && at + 3 < text.size();
+    const auto code = may_escape ? from_text<unsigned>(text.substr(at + 1, 3), 8) : std::nullopt;
+    plain += code ? static_cast<char>(*code) : text[at];
+    at += code ? 3 : 0;
   }
   return plain;
 }

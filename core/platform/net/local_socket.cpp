@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
@@ -21,6 +20,7 @@
 #include <unistd.h>
 
 #include "core/base/cause.hpp"
+#include "core/base/from_text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/net/control_path.hpp"
@@ -100,9 +100,8 @@ constexpr std::string_view kPrivateBegin = "signet-", kPrivateEnd = ".sock";
 pid_t process_of(std::string_view name) {
   if (!name.starts_with(kPrivateBegin) || !name.ends_with(kPrivateEnd)) return 0;
   name.remove_prefix(kPrivateBegin.size());
-  pid_t process = 0;
-  const auto [rest, failed] = std::from_chars(name.data(), name.data() + name.size(), process);
-  return failed == std::errc() && *rest == '-' && process > 0 ? process : 0;
+  const pid_t process = take_from_text<pid_t>(name).value_or(0);
+  return name.starts_with('-') && process > 0 ? process : 0;
 }
 
 std::string private_folder() {

@@ -1,11 +1,11 @@
 #include "core/platform/process/control_group.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <sstream>
 #include <string_view>
 #include <vector>
 
+#include "core/base/from_text.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/mounts.hpp"
 
@@ -53,8 +53,8 @@ std::vector<std::string> folders_of(std::string group, const Mount& mount) {
 }
 
 void add_limit(const std::string& text, MemoryCgroup& cgroup) {
-  std::uint64_t bytes = 0;
-  std::from_chars(text.data(), text.data() + text.size(), bytes);
+  std::string_view line = text;
+  const std::uint64_t bytes = take_from_text<std::uint64_t>(line).value_or(0);
   if (bytes > 0 && bytes < cgroup.limit.value_or(kUnlimited)) cgroup.limit = bytes;
 }
 

@@ -2,7 +2,6 @@
 
 #include <atomic>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 #include <string>
 
@@ -15,6 +14,7 @@
 #endif
 
 #include "core/base/bytes.hpp"
+#include "core/base/from_text.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/system_calls.hpp"
 #include "core/platform/system_error.hpp"
@@ -29,11 +29,10 @@ Result<std::uint64_t> bytes_of_status_line(std::string_view status, std::string_
   if (at == std::string_view::npos) return malformed;
   const std::size_t digits = status.find_first_not_of(" \t", at + key.size());
   if (digits == std::string_view::npos) return malformed;
-  std::uint64_t kibibytes = 0;
-  const char* end = status.data() + status.size();
-  const auto [rest, failed] = std::from_chars(status.data() + digits, end, kibibytes);
-  if (failed != std::errc() || !std::string_view(rest, end).starts_with(" kB")) return malformed;
-  return kibibytes * 1024;
+  std::string_view rest = status.substr(digits);
+  const auto kibibytes = take_from_text<std::uint64_t>(rest);
+  if (!kibibytes || !rest.starts_with(" kB")) return malformed;
+  return *kibibytes * 1024;
 }
 
 }  // namespace

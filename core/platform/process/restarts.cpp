@@ -1,13 +1,13 @@
 #include "core/platform/process/restarts.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 
 #include <poll.h>
 #include <unistd.h>
 
 #include "core/base/bytes.hpp"
+#include "core/base/from_text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
@@ -23,11 +23,9 @@ constexpr unsigned kDoublingsMost = 9;  // 512 s, above the limit
 
 // Removes a number and the following `end` from `text`; none if there is no number.
 std::optional<std::uint64_t> take_number(std::string_view& text, char end) {
-  std::uint64_t number = 0;
-  const auto [rest, failed] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (failed != std::errc() || rest == text.data() + text.size() || *rest != end)
-    return std::nullopt;
-  text.remove_prefix(static_cast<std::size_t>(rest - text.data()) + 1);
+  const auto number = take_from_text<std::uint64_t>(text);
+  if (!number || !text.starts_with(end)) return std::nullopt;
+  text.remove_prefix(1);
   return number;
 }
 

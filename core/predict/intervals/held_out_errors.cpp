@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/from_text.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
 #include "core/predict/forecasts/forecast_steps.hpp"
@@ -27,8 +28,7 @@ float shortened(float value) {
   std::array<char, 32> digits;
   const auto [end, code] = std::to_chars(digits.data(), digits.data() + digits.size(), value,
                                          std::chars_format::scientific, 3);
-  const auto read = std::from_chars(digits.data(), end, value);
-  return read.ec == std::errc() ? value : NAN;
+  return from_text<float>({digits.data(), end}).value_or(NAN);
 }
 
 std::vector<ErrorRow> errors_of(Predictor& predictor, const Dataset& data,

@@ -15,7 +15,8 @@ inline namespace v1 {
 /// "windows-1252" overrides the model's data.encoding.
 ///
 /// Throws SignetError if the data do not suit the model, or if a row cannot be read.
-std::vector<float> read_samples(const Model& model, const std::string& path, const std::string& encoding = "");
+std::vector<float> read_samples(const Model& model, const std::string& path,
+                                const std::string& encoding = "");
 
 }  // namespace v1
 

@@ -45,7 +45,8 @@ class Model {
   std::vector<float> predict(std::span<const float> inputs);
 
  private:
-  friend std::vector<float> read_samples(const Model& model, const std::string& path, const std::string& encoding);
+  friend std::vector<float> read_samples(const Model& model, const std::string& path,
+                                         const std::string& encoding);
   friend void predict_log(Model& model, const std::string& path,
                           const std::function<void(const Prediction&)>& take,
                           const PredictionOptions& options);

@@ -258,7 +258,8 @@ TEST_CASE("caches keep to their limits", "[agent]") {
   const test::TemporaryFolder folder;
   DataWriteBudget ample, tight(100);
   const Bytes bytes(100);
-  const auto kept_of_three = [&](std::uint64_t name, DataWriteBudget* budget, std::uint64_t memory) {
+  const auto kept_of_three = [&](std::uint64_t name, DataWriteBudget* budget,
+                                 std::uint64_t memory) {
     RecordLog log = *RecordLog::open(folder.path(), name, budget, memory);
     return std::ranges::count_if(std::vector{1U, 2U, 3U},
                                  [&](unsigned key) { return log.put(key, bytes).has_value(); });
