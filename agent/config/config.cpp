@@ -19,9 +19,19 @@ using Keys = config::KeyTable<AgentConfig>;
 
 constexpr std::size_t kShardsMax = 100000;
 
-config::TextRule encoding_rule() {
-  return {"\"\" (as the job says) or a name that `iconv -l` lists",
-          [](std::string_view text) { return text.empty() || is_known_encoding(text); }};
+void add_encoding_key(Keys& keys) {
+  config::KeyInfo info{"data.encoding",
+                       "Encoding of this board's logs that have no byte order mark. It overrides "
+                       "data.encoding of all jobs and models.",
+                       R"("windows-1252")"};
+  info.type = "text";
+  info.allowed = "a name that `iconv -l` lists";
+  const auto read = [](AgentConfig& c, const config::Value& value, const config::Place& place) {
+    c.encoding = config::read_text(value, {kKnownEncodings, is_known_encoding}, place).value_or("");
+  };
+  keys.custom({info, read, [](const AgentConfig& c) {
+                 return c.encoding.empty() ? "" : config::toml_text(c.encoding);
+               }});
 }
 
 config::TextRule shard_rule() {
@@ -98,12 +108,7 @@ Keys make_keys() {
   add_memory_key(keys);
   add_keep_keys(keys);
   add_rename_key(keys);
-  keys.text(
-      {"data.encoding",
-       "Encoding of this board's logs that have no byte order mark. It overrides data.encoding "
-       "of all jobs and models.",
-       "\"windows-1252\""},
-      encoding_rule(), [](auto& c) -> auto& { return c.encoding; });
+  add_encoding_key(keys);
   keys.integer(
       {"training.batch",
        "Batch size on this board; lower it if the board is too slow. 0 uses the job's batch size."},

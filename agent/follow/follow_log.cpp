@@ -136,9 +136,10 @@ class FollowedTable final : public SampleSink {
     }
     if (next_->begins_table && lines_ > 0) return {};
     const LogPiece piece = *std::exchange(next_, std::nullopt);
+    // The lines are UTF-8 already, and the mark keeps them from being converted again.
+    const std::string text = (lines_ == 0 ? "\uFEFF" : "") + piece.text;
     count_lines(piece);
-    const ByteView bytes = view_bytes(piece.text);
-    return {bytes.begin(), bytes.end()};
+    return to_bytes(view_bytes(text));
   }
 
   void count_lines(const LogPiece& piece) {

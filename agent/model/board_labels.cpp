@@ -1,9 +1,9 @@
 #include "agent/model/board_labels.hpp"
 
-#include <charconv>
 #include <string>
 #include <string_view>
 
+#include "core/base/from_text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/settings/media_words.hpp"
 
@@ -18,11 +18,7 @@ constexpr const char* kSamplesKey = "board_samples";
 
 template <typename Number>
 std::optional<Number> number_of(const ModelLabels& file, const char* key) {
-  const std::string text = file.text(key);
-  Number number = 0;
-  if (std::from_chars(text.data(), text.data() + text.size(), number).ec != std::errc())
-    return std::nullopt;
-  return number;
+  return from_text<Number>(file.text(key));
 }
 
 }  // namespace board_labels_detail

@@ -13,7 +13,7 @@ if(NOT CMAKE_CROSSCOMPILING)
     endforeach()
   endfunction()
   signet_add_cli_tests("" commands_page plot simulate)
-  signet_add_cli_tests(REAL_TIME made_up_rows shells)
+  signet_add_cli_tests(REAL_TIME encodings made_up_rows shells)
   signet_add_cli_tests(SLOW columns faults init init_exports init_logs init_pages init_property outside_files readings stability time_axis
     verdict)
   signet_add_cli_tests("SLOW;REAL_TIME" adapt answers checks curve defaults events forecast wild_values)

@@ -163,7 +163,7 @@ class Alarms(Board):
             self.assertEqual(list(csv.reader(self.table().splitlines()))[2][3].strip(), name or "(empty)")
             self.assertNotRegex(self.table(), ",[-=]")
         self.assertFalse((self.folder / "x").exists())
-        for name, written in (b"s\xfcd", "süd"), (b"\xc2\xa0b", "b"), (b"b\x1b[2J", "b?[2J"):
+        for name, written in (b"s\xc3\xbcd", "süd"), (b"\xc2\xa0b", "b"), (b"b\x1b[2J", "b?[2J"):
             write_pumps("NAME", BURSTS)
             log = self.folder / "log.csv"
             log.write_bytes(log.read_bytes().replace(b"NAME", name))

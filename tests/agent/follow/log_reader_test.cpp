@@ -194,13 +194,28 @@ TEST_CASE("lines are split in any encoding, without zero bytes and endless lines
           "[agent][follow]") {
   using std::string_literals::operator""s;
   LineSplitter utf16;
-  CHECK(utf16.add("\xFF\xFE"s + "a\0\n"s).empty());
-  CHECK(utf16.add("\0"s) == "a\n");
+  CHECK(utf16.add("\xFF\xFE"s + "a\0\n"s)->empty());
+  CHECK(*utf16.add("\0"s) == "a\n");
   LineSplitter plain;
-  CHECK(plain.add("a,b\n\0\0\0"s + "1,2\n") == "a,b\n1,2\n");
-  CHECK(plain.add(std::string(3 * LineSplitter::kLineBytesMax, '7')).empty());
-  CHECK(plain.add("7\n3,4\n") == "\n3,4\n");
+  CHECK(*plain.add("a,b\n\0\0\0"s + "1,2\n") == "a,b\n1,2\n");
+  CHECK(plain.add(std::string(3 * LineSplitter::kLineBytesMax, '7'))->empty());
+  CHECK(*plain.add("7\n3,4\n") == "\n3,4\n");
   CHECK(plain.dropped() == 1);
+}
+
+TEST_CASE("a followed log in UTF-16 without a mark needs its encoding", "[agent][follow]") {
+  using std::string_literals::operator""s;
+  Log log;
+  log.write("log.csv", "a\0,\0\xFC\0\n\0"s + "1\0,\0"s + "2\0\n\0"s);
+  log.follow("log.csv");
+  CHECK(log.read().empty());
+  CHECK(log.warnings.find("log.csv:1: the text has the zero bytes of UTF-16") != std::string::npos);
+  DataSpec spec;
+  spec.format = "csv";
+  spec.table.encoding = "utf-16le";
+  log.reader->rewind(spec);
+  log.append("log.csv", "3\0,\0"s + "4\0\n\0"s);
+  CHECK(log.read() == "|[a,ü\n1,2\n]3,4\n");
 }
 
 TEST_CASE("a heading has no values", "[agent][follow]") {

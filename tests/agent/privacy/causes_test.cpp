@@ -60,6 +60,8 @@ std::vector<Case> cases() {
       {table, "t.csv", start + "2\n", Cause::None, "line 3: a data file is malformed"},
       {table, "t.csv", "b,label\n1,0\n", Cause::ColumnNotInHeader, no_column},
       {readings, "t.csv", start, Cause::ColumnNotInHeader, no_column},
+      {named, "t.csv", "a,label\n1,on\n2,T\xFCr\n", Cause::InvalidText,
+       "line 3, column 2: a name or label has another encoding than data.encoding"},
       {table, "t.csv", "", Cause::EmptyTable, "the header is missing"},
       {table, "t.csv", "1,0\n2,1\n", Cause::NoHeader, "line 1: the header is missing"},
       {table, "t.csv", "a,label\n", Cause::NoSamples, "there are no samples"},

@@ -4,6 +4,18 @@
 
 namespace signet {
 
+TEST_CASE("UTF-8 has no surrogates, and no longer forms than necessary", "[core][base]") {
+  for (const char* text : {"", "a\xC2\x80", "\xE0\xA0\x80", "\xED\x9F\xBF", "\xEE\x80\x80",
+                           "\xF0\x90\x80\x80", "\xF4\x8F\xBF\xBF"})
+    CHECK(is_utf8(text));
+  for (const char* text :
+       {"a\x80", "\xC1\xBF", "\xE2\x82", "\xE0\x9F\xBF", "\xED\xA0\x80", "\xED\xBF\xBF",
+        "\xF0\x8F\xBF\xBF", "\xF4\x90\x80\x80", "\xFF\x80\x80\x80"})
+    CHECK_FALSE(is_utf8(text));
+  CHECK(as_utf8("T\xFCr \xE2\x82 Tür", "<>") == "T<>r <><> Tür");
+  CHECK(printable("T\xFCr \x9B") == "T?r ?");
+}
+
 TEST_CASE("printable hides control characters", "[core][base]") {
   CHECK(printable("one\ntwo\x1b[2J") == "one?two?[2J");
   CHECK(printable("\xc2\x9b"

@@ -144,6 +144,11 @@ TEST_CASE("a value that is no UTF-8 is refused with the remedy", "[core][config]
   REQUIRE_FALSE(document);
   CHECK(document.error().message.rfind("x.toml:2:", 0) == 0);
   CHECK(document.error().message.ends_with("save the file as UTF-8"));
+  const auto wide = parse_document(document_test::in_utf16("a = 1\n", true).substr(2), "x.toml");
+  REQUIRE_FALSE(wide);
+  CHECK(wide.error().message ==
+        "x.toml:1: the text has the zero bytes of UTF-16, but no byte order mark; save the file as "
+        "UTF-8");
 }
 
 TEST_CASE("kind_name has a name with its article for every kind", "[core][config]") {

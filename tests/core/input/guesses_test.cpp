@@ -89,7 +89,7 @@ TEST_CASE("rows without an answer are skipped and counted", "[input]") {
 
 TEST_CASE("spellings of a label are one class of the job, or are reported", "[input]") {
   CHECK(labels(read(valve({"open", "l\u00E4uft"}),
-                    "x,valve\n1,OPEN\n2,\" open \"\n3,la\u0308uft\n4,l\xE4uft\n")) ==
+                    "x,valve\n1,OPEN\n2,\" open \"\n3,la\u0308uft\n4,l\u00E4uft\n")) ==
         Labels{0, 0, 1, 1});
   CHECK(labels(read(valve({"läuft", "źle", "сбой"}), "x,valve\n1,LÄUFT\n2,ŹLE\n3,Сбой\n")) ==
         Labels{0, 1, 2});

@@ -36,7 +36,8 @@ struct RandomValue {
     std::string made;
     for (std::uint64_t count = 1 + rng.below(9); count > 0; --count)
       made += parts[static_cast<std::size_t>(rng.below(parts.size()))];
-    if (limit.accepts == nullptr || limit.accepts(made)) return made;
+    const bool is_free = key.name() != "encoding";  // The system must know that one.
+    if (is_free && (limit.accepts == nullptr || limit.accepts(made))) return made;
     const std::string_view quoted = key.example.substr(key.example.find('"') + 1);
     return std::string(quoted.substr(0, quoted.find('"')));
   }

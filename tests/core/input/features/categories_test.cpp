@@ -24,9 +24,7 @@ Dataset read(const DataSpec& spec, const std::string& text) {
 }
 
 TEST_CASE("a category has an input for each word, in any spelling", "[input][categories]") {
-  const Dataset data = read(with_words({"Süd", "N", "3"}),
-                            "Wind,x\nn,1\nS\xFC"
-                            "d,2\n3.0,3\n");
+  const Dataset data = read(with_words({"Süd", "N", "3"}), "Wind,x\nn,1\nSu\u0308d,2\n3.0,3\n");
   CHECK(data.notes().columns == Texts{"x", "wind=Süd", "wind=N", "wind=3"});
   CHECK(raw_features(data) == Floats{1, 0, 1, 0, 2, 1, 0, 0, 3, 0, 0, 1});
   CHECK(data.notes().remarks.empty());

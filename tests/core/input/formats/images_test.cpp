@@ -85,8 +85,9 @@ TEST_CASE("names of folders match in any encoding", "[data][pictures]") {
   CHECK(labels_of(load_dataset(spec_of({"Stra\u00DFe", "T\u00FCr"}), "d", Part::Train,
                                files_of(disk))) == std::map<int, int>{{1, 1}, {2, 0}});
   const Disk windows{{"d/T\xFCr/1.png", shot(1)}};  // from an archive without Unicode
-  CHECK(labels_of(load_dataset(spec_of({"Stra\u00DFe", "T\u00FCr"}), "d", Part::Train,
-                               files_of(windows))) == std::map<int, int>{{1, 1}});
+  test::check_fails(
+      load_dataset(spec_of({"Stra\u00DFe", "T\u00FCr"}), "d", Part::Train, files_of(windows)),
+      ErrorKind::Mismatch, {"'T?r' in the path is not valid UTF-8; rename the folder"});
 }
 
 TEST_CASE("folders are numbers of classes, or their names are gathered", "[data][pictures]") {

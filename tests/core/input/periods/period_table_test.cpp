@@ -39,17 +39,35 @@ TEST_CASE("a table of periods is the same however people save it", "[periods]") 
            "\xEF\xBB\xBF\"From\",\"To\",\"Label\"\r\"2026-03-04T14:05:00\",\"2026-03-04T14:40:00\","
            "\" Stra\xC3\x9F \"\r,,\r\"2026-03-14T23:50\",\"\",\"\"\r",
            "sep=;\nFaults, by hand;;\n;;\nfrom;to;label;;\n04.03.2026 14:05;04.03.2026 14:40;"
-           "Stra\xDF;;\n14.03.2026 23:50;;;;\n",
+           "Stra\xC3\x9F;;\n14.03.2026 23:50;;;;\n",
            "Pump 3,2026-04-01\nnote,label,to,from\n#1,Stra\xC3\x9F,3/4/2026 2:40 PM,3/4/2026 2:05 "
            "PM\n# a comment\n\"two\nlines\",NA,,3/14/2026 11:50 PM\n",
-           "from | to | label | note\n04/03/26 14:05 | 04/03/26 14:40 | Stra\xDF | a | b\n"
+           "from | to | label | note\n04/03/26 14:05 | 04/03/26 14:40 | Stra\xC3\x9F | gepr\xFC | "
+           "b\n"
            "from | to | label | note\n14/03/26 23:50 | |\n",
-           "from,to,label\n\"Mar 4, 2026 14:05\",14:40 4 Mar 2026,Stra\xDF\n14-Mar-2026 23:50,,\n",
-           tabs, utf16(tabs, false), utf16(tabs, true)}) {
+           "from,to,label\n\"Mar 4, 2026 14:05\",14:40 4 Mar 2026,Straß\n14-Mar-2026 23:50,,\n",
+           utf16(tabs, false), utf16(tabs, true)}) {
     INFO(text);
     CHECK(parsed(text) == expected);
   }
   // NOLINTEND(bugprone-suspicious-missing-comma)
+}
+
+TEST_CASE("a table of periods is UTF-8 whatever the encoding of its log is", "[periods]") {
+  DataSpec spec;
+  spec.table.encoding = "windows-1252";
+  spec.series.group_column = "Gerät";
+  const std::string period = "\n2026-03-04 14:05,,", remedy = "; save the file as UTF-8";
+  CHECK(parsed("from,to,label,Gerät" + period + "Stoß,Süd", spec) ==
+        "2026-03-04T14:05:00||Stoß|Süd\n");
+  CHECK(parsed("from,to,label" + period + "Sto\xDF", spec) ==
+        "log.labels:2: the label 'Sto?' is not valid UTF-8" + remedy);
+  CHECK(parsed("from,to,label,Gerät" + period + "clog,T\xFCr", spec) ==
+        "log.labels:2: the group 'T?r' is not valid UTF-8" + remedy);
+  CHECK(parsed("from,to,label,Ger\xE4t" + period + "clog,a", spec) ==
+        "log.labels:1: the column name 'Ger?t' is not valid UTF-8" + remedy);
+  CHECK(parsed(utf16("from,to,label\n", false).substr(2), spec) ==
+        "log.labels:1: the text has the zero bytes of UTF-16, but no byte order mark" + remedy);
 }
 
 TEST_CASE("a wrong line of a table of periods is an error with its number", "[periods]") {

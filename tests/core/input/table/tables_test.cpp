@@ -46,16 +46,6 @@ void check_clean(const DataSpec& spec, const std::string& text) {
   CHECK(batch.labels == std::vector<std::int32_t>{0, 1, 1});
 }
 
-std::string utf16(const std::string& ascii, bool big_endian, bool mark) {
-  std::string text = !mark ? "" : big_endian ? "\xFE\xFF" : "\xFF\xFE";
-  for (const char c : ascii) {
-    if (big_endian) text += '\0';
-    text += c;
-    if (!big_endian) text += '\0';
-  }
-  return text;
-}
-
 TEST_CASE("a table of pandas or R is read without the numbering of its lines",
           "[core][data][csv]") {
   check_clean(pump_spec(), kClean);
@@ -91,23 +81,6 @@ TEST_CASE("a title above a table without column names is detected by its positio
 TEST_CASE("a header that comes again is no sample", "[core][data][csv]") {
   check_clean(pump_spec(),
               "bar,celsius,pump\n1.5,20.25,0\nbar,celsius,pump\n2.5,21.75,1\n0.5,19.5,1\n");
-}
-
-TEST_CASE("a table reads the same in every encoding", "[core][data][csv]") {
-  check_clean(pump_spec(), "\xEF\xBB\xBF" + kClean);
-  for (const bool big_endian : {false, true})
-    for (const bool mark : {false, true}) check_clean(pump_spec(), utf16(kClean, big_endian, mark));
-}
-
-TEST_CASE("names in a code page are found by the job's own", "[core][data][csv]") {
-  DataSpec spec = pump_spec();
-  spec.label_column = "Gerät";
-  const std::string western = "bar,celsius,Ger\xE4t\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n";
-  check_clean(spec, western);
-  check_clean(spec, "bar,celsius,Ger\x8At\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n");  // Mac OS
-  CHECK(read(spec, western)->notes().remarks.size() == 1);
-  spec.label_column = "насос";
-  check_clean(spec, "bar,celsius,\xED\xE0\xF1\xEE\xF1\n1.5,20.25,0\n2.5,21.75,1\n0.5,19.5,1\n");
 }
 
 TEST_CASE("numbers are read as every country writes them", "[core][data][csv]") {
