@@ -17,6 +17,7 @@ import struct
 import sys
 import time
 import warnings
+import weakref
 from collections.abc import Mapping
 from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
@@ -210,8 +211,6 @@ class Trainer:
 
     def _send_gradient(self, agent: _Agent, about: dict[str, Any], number: int, seed: int,
                        probe: bool) -> None:
-        if self._learner:
-            self._learner.warn_unless_merged()
         result = self._gradient(self._received, Round(
             number, seed, about["batch"], about["micro_batches"], about["local_steps"],
             about["local_rate"]))
@@ -358,6 +357,8 @@ Loss = Callable[[Any, Any], "torch.Tensor"]
 _STATISTICS = ("running_mean", "running_var")
 _NORM_BATCH_MIN = 8  # BatchNorm fails on one sample, and distorts a few
 _STATISTICS_BATCHES = 16
+_COMPARED_SAMPLES = 256
+_LOSS_GAP_MAX = 0.15  # of the first loss; boards with the same classes mostly stay below it
 
 
 def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_out: Any = None,
@@ -365,7 +366,8 @@ def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_
           target: Optional[str] = None) -> int:
     """Trains a module on `data`: a pair of tensors or arrays, a data set, or a DataLoader.
 
-    All parameters with requires_grad take part. The boards' BatchNorm statistics are merged.
+    All parameters with requires_grad take part. The boards' BatchNorm statistics are merged, and
+    the rest of the state_dict gets the values of the run's model.
     `target` is the key of the targets in dict batches, if it is not a usual one. See Trainer.run().
     """
     learner = _Learner(model, loss, _Samples(data, target),
@@ -374,7 +376,6 @@ def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_
                       evaluate=learner.evaluate if learner.held_out else None,
                       held_out=len(learner.held_out or ()))
     trainer._learner = learner
-    _warn_of_unsaved(model)
     return trainer.run(rounds)
 
 
@@ -413,12 +414,16 @@ class _Learner:
         self._fixed = _fixed_modules(model)
         if len(data) == 1:
             self._fixed += _norms(model).values()
+        self._keeps_statistics = False  # whether the training uses the merged ones, which then stay
+        self._first_loss: Optional[float] = None  # the scale for that decision
+        self._described: Optional[Array] = None  # parameters whose merged statistics are not judged yet
+        self._has_new_statistics = False
         self._train_mode()
         self._norms = [norm for norm in _norms(model).values() if norm.training]
         self._merged: Optional[dict[str, Array]] = None  # None: the run does not merge
         self._batch = 64  # until a job names its own
-        self._other_buffers = {name: buffer.clone() for name, buffer in model.named_buffers()
-                               if buffer.is_floating_point() and not name.endswith(_STATISTICS)}
+        self._prefixes = "", ""  # of the names in this model, and in the run
+        self._run_has_state = False
         self._loss_modules: list[torch.nn.Module] = []  # these give a loss only in train mode
         self._choose_target_argument()
         self._choose_loss_modules()
@@ -529,21 +534,33 @@ class _Learner:
     def connect(self, batch: int) -> None:
         """Forgets the names and statistics of an earlier connection, and takes the job's batch size."""
         self.weights, self._merged, self._batch = _Weights(self._model), None, batch
+        self._keeps_statistics, self._first_loss, self._described = False, None, None
 
     def merges(self) -> bool:
-        """Whether the run needs this board's statistics."""
-        return self._merged is not None and bool(self._norms)
-
-    def warn_unless_merged(self) -> None:
-        """Warns if the model file will lack the statistics."""
-        if self._merged is None and self._norms:
-            _warn("the agent or coordinator is too old to merge BatchNorm statistics; update both, "
-                  "or compute them with signet.load(path, model, data=...)")
+        """Whether the run needs this board's statistics, or other tensors."""
+        return self._merged is not None and bool(
+            self._norms or (self._run_has_state and self._untrained.has_news()))
 
     def adopt(self, tensors: dict[str, Any]) -> None:
-        """Takes the run's order of the parameters, and its statistics."""
+        """Takes the run's order of the parameters, its statistics, and the rest of its state_dict."""
         self.weights.arrange(tensors["parameters"])
-        self._merged = {_plain(name): values for name, values in _buffers_in(tensors).items()}
+        own = _prefix_of(_state(self._model))
+        names = [entry["name"] for entry in tensors["parameters"]]
+        self._prefixes = own, _prefix_of(names) if names else own
+        tensors = _renamed(tensors, *reversed(self._prefixes))
+        state, self._run_has_state = tensors.get("state", {}), "state" in tensors
+        if self._run_has_state:
+            self._untrained.adopt(state)
+        elif self._untrained.saved or self._untrained.digest():
+            _warn("the agent or the coordinator is too old to save frozen parameters and buffers, so "
+                  "they need the same values wherever you train or load the model; update both")
+        merged, earlier = _buffers_in(tensors), self._merged
+        if earlier is None:  # after a restart, or in a continued run
+            self._keeps_statistics = state.get("keeps_statistics", False)
+            self._first_loss = state.get("first_loss")
+        self._has_new_statistics |= earlier is not None and not all(
+            name in earlier and _are_same(values, earlier[name]) for name, values in merged.items())
+        self._merged = merged
         self._use_merged()
 
     def _use_merged(self) -> None:
@@ -553,19 +570,44 @@ class _Learner:
                 _assign(buffer, self._merged[name])
 
     def describe(self, parameters: Array, batch: int) -> dict[str, Any]:
-        """The names of the parameters, and this board's statistics for these parameters."""
+        """The names of the parameters, and this board's statistics and buffers for them."""
         self.weights.set(parameters)
-        _compute_statistics(self._model, self._norms, self.data, batch)
-        for name, buffer in self._model.named_buffers():
-            if name in self._other_buffers and not buffer.equal(self._other_buffers[name]):
-                del self._other_buffers[name]
-                _warn(f"the buffer '{name}' changes in training, but stays on this board: the model "
-                      "file only gets parameters and BatchNorm statistics")
-        return {"parameters": self.weights.describe(), "buffers": _describe_statistics(self._model)}
+        if self._norms and not self._keeps_statistics:
+            with _keeping_values(self._model, self._untrained.saved):
+                _compute_statistics(self._model, self._norms, self.data, batch)
+            self._described, self._has_new_statistics = parameters.copy(), False
+        tensors: dict[str, Any] = {"buffers": _describe_statistics(self._model)}
+        if self._run_has_state:
+            tensors["state"] = {**self._untrained.describe(), "first_loss": self._first_loss or 0,
+                                "keeps_statistics": self._keeps_statistics}
+        return {**_renamed(tensors, *self._prefixes), "parameters": self.weights.describe()}
+
+    def _judge_statistics(self, parameters: Array) -> None:
+        """Batches of a few classes have other statistics than the fleet, so that BatchNorm trains
+        another function than the one that will predict. The merged statistics then raise the loss."""
+        self.weights.set(parameters)
+        self._use_merged()
+        pairs = np.array([self._losses(batch_statistics=False), self._losses(batch_statistics=True)])
+        pairs = pairs[:, np.isfinite(pairs).all(0)]
+        if pairs.size:
+            merged, own = map(float, pairs.mean(1))
+            self._first_loss = self._first_loss or abs(own)
+            self._keeps_statistics = merged - own > _LOSS_GAP_MAX * self._first_loss
+
+    def _losses(self, batch_statistics: bool) -> list[float]:
+        drawn = self.data.draw(np.random.default_rng(0), _COMPARED_SAMPLES)
+        batches = math.ceil(len(drawn) / max(self._batch, 2 * _NORM_BATCH_MIN))
+        with self.keeping_state():
+            _seed(0)
+            self._eval_mode()
+            for norm in self._norms:
+                norm.training = batch_statistics
+            with self._torch.no_grad():
+                return [float(self._loss_of(self.data, part)[0]) for part in np.array_split(drawn, batches)]
 
     def _train_mode(self) -> None:
         self._model.train()
-        for module in self._fixed:
+        for module in self._fixed + (self._norms if self._keeps_statistics else []):
             module.training = False
 
     def _eval_mode(self) -> None:
@@ -576,6 +618,9 @@ class _Learner:
     def gradient(self, parameters: Array, about: Round) -> Iterator[Part]:
         """The gradients of the round's micro-batches."""
         random = np.random.default_rng(about.seed)
+        if self._described is not None and self._has_new_statistics:
+            self._judge_statistics(self._described)
+            self._described = None
         self.weights.set(parameters)
         self._train_mode()
         _seed(about.seed)
@@ -587,7 +632,10 @@ class _Learner:
         self._model.zero_grad(set_to_none=True)
         value = self._loss_of(self.data, indices)[0]
         value.backward()
-        return Part(self.weights.gradient(), float(value.detach()), len(indices))
+        loss = float(value.detach())
+        if not math.isfinite(loss):  # A running average would never recover from this batch.
+            self._untrained.reset()
+        return Part(self.weights.gradient(), loss, len(indices))
 
     def _loss_option(self, name: str, default: Any) -> Any:
         """An attribute of a loss module, or a keyword of a functools.partial."""
@@ -611,12 +659,14 @@ class _Learner:
         assert self.held_out is not None
         self.weights.set(parameters)
         self._use_merged()
+        self._untrained.note_saved_changes()
         count, total = len(self.held_out), 0.0
         batch = max(self._batch, _NORM_BATCH_MIN) if self._norms else self._batch
         accuracy = _Accuracy(self._loss_option("ignore_index", -100))
         with self.keeping_state(), self._torch.no_grad():
             for part in np.array_split(np.arange(count), math.ceil(count / batch)):
                 self._eval_mode()
+                self._untrained.reset()  # Observers of quantisation also change in eval mode.
                 value, outputs, targets = self._loss_of(self.held_out, part)
                 if self._loss_modules:  # Its predictions need eval mode, which it may not support.
                     with suppress(Exception):
@@ -820,20 +870,6 @@ def _statistics(model: torch.nn.Module) -> dict[str, torch.Tensor]:
             for name, norm in _norms(model).items() for kind in _STATISTICS}
 
 
-def _warn_of_unsaved(model: torch.nn.Module, loaded: Iterable[torch.Tensor] = ()) -> None:
-    """Names the buffers and frozen parameters that a state_dict has, but a model file lacks."""
-    state, known = model.state_dict(), set(map(id, loaded))
-    names = [_plain(name) for name, buffer in model.named_buffers() if name in state
-             and id(buffer) not in known and not name.endswith((*_STATISTICS, "num_batches_tracked"))]
-    frozen = [_plain(name) for name, parameter in model.named_parameters()
-              if not parameter.requires_grad and id(parameter) not in known]
-    for kind, lacking in ("buffers", names), ("frozen parameters", frozen):
-        if lacking:
-            _warn(f"the model file does not hold these {kind}: {_listed(lacking)}. They must have the "
-                  "same values on all boards and wherever you load the model; if they are random, call "
-                  "torch.manual_seed before you create the model (docs/trainer.md)", stacklevel=4)
-
-
 def _describe_statistics(model: torch.nn.Module) -> list[dict[str, Any]]:
     return [{"name": name, "shape": list(buffer.shape), "values": _json_values(buffer)}
             for name, buffer in _statistics(model).items()]
@@ -942,14 +978,57 @@ class _Untrained:
     def __init__(self, model: torch.nn.Module) -> None:
         self._model = model
         entries = _untrained_entries(model)
-        #: By name: the values from before the training.
+        #: By name: the values of the run's model, or else those from before the training.
         self.saved = {name: _array(entries[name]).copy() for name in _names_to_save(model, entries)}
         self._digests = {name: _digest_of(value) for name, value in entries.items()
                          if name not in self.saved}
         self.changing: set[str] = set()  #: those of `saved` that are known to change
+        self._in_run: set[str] = set()
+
+    def digest(self) -> str:
+        """Of the entries that are not saved; empty without any."""
+        return _joint_digest(self._digests)
+
+    def has_news(self) -> bool:
+        """Whether describe() has any tensor."""
+        return bool(self.changing or self.saved.keys() - self._in_run)
+
+    def adopt(self, state: Mapping[str, Any]) -> None:
+        """Takes the values of the run's model."""
+        remedy = ("write model.start with signet.save() from the model that you train; if the job "
+                  "continues an earlier model, start it with --fresh")
+        if state["frozen_digest"] not in ("", self.digest()):
+            _refuse_frozen_part("the run's model", list(self._digests), "load the same weights on all "
+                                "boards, and " + remedy)
+        values, entries = _state_in(state), _state(self._model)
+        unknown = [name for name in values if name not in self.saved]
+        if unknown:
+            _refuse(f"the run's model has the untrained tensors {_listed(unknown)}, but this model "
+                    f"has not; {remedy}")
+        for name in values:
+            if _is_parameter(entries[name]):
+                _check_shape("the run's model", name, values[name].shape, entries[name])
+        self._in_run = set(values)
+        self.changing.update(entry["name"] for entry in state["changing"])
+        _set_values(self._model, values)
+        self.saved.update((name, _array(entries[name]).copy()) for name in values)
+
+    def reset(self) -> None:
+        """Gives the changing tensors the values of the run's model."""
+        _set_values(self._model, {name: self.saved[name] for name in self.changing})
+
+    def describe(self) -> dict[str, Any]:
+        """As in the protocol: the tensors that change, and those that the run lacks."""
+        self.note_changes()
+        entries = _state(self._model)
+        return {"constants": [_described(name, values) for name, values in self.saved.items()
+                              if name not in self._in_run and name not in self.changing],
+                "changing": [_described(name, _array(entries[name])) for name in self.saved
+                             if name in self.changing],
+                "frozen_digest": self.digest()}
 
     def note_changes(self) -> None:
-        """Adds to `changing`. Refuses a change that the model file could not hold."""
+        """Like note_saved_changes(), but refuses a change that the model file could not hold."""
         entries = _untrained_entries(self._model)
         others = [name for name in entries if name not in self.saved]
         new = [name for name in others if name not in self._digests]
@@ -962,6 +1041,11 @@ class _Untrained:
                     f"file holds only dense tensors with up to {_SAVED_VALUES_MAX:,} values in all "
                     "besides the trained parameters. Make them buffers of that size; if predictions "
                     "do not need them, register them with persistent=False")
+        self.note_saved_changes()
+
+    def note_saved_changes(self) -> None:
+        """Adds to `changing`."""
+        entries = _state(self._model)
         self.changing.update(name for name, values in self.saved.items()
                              if not _are_same(_array(entries[name]), values))
 
@@ -1041,6 +1125,51 @@ def _digest_of(value: Any) -> bytes:
 
     add(value)
     return digest.digest()
+
+
+def _joint_digest(digests: Mapping[str, bytes]) -> str:
+    return hashlib.sha256(b"".join(map(digests.__getitem__, sorted(digests)))).hexdigest() if digests else ""
+
+
+def _refuse_frozen_part(source: str, names: Sequence[str], remedy: str) -> NoReturn:
+    _refuse(f"{source}: has another frozen part than this model ({_listed(names) or 'which has none'}). "
+            f"A model file holds only the digest of such a part; {remedy}")
+
+
+def _described(name: str, values: Array) -> dict[str, Any]:
+    return {"name": name, "dtype": _DTYPE_NAMES[values.dtype], "shape": list(values.shape),
+            "data": values.tobytes().hex()}
+
+
+def _state_in(state: Mapping[str, Any]) -> dict[str, Array]:
+    """The inverse of _described(). In a model file, an entry only names a tensor of that file."""
+    return {entry["name"]: np.frombuffer(bytearray.fromhex(entry["data"]), _DTYPES[entry["dtype"]])
+            .reshape(entry["shape"]) for entry in _entries_in(state) if "data" in entry}
+
+
+def _entries_in(state: Mapping[str, Any]) -> list[dict[str, Any]]:
+    return [*state.get("constants", ()), *state.get("changing", ())]
+
+
+def _prefix_of(names: Iterable[str]) -> str:
+    """The prefix of DataParallel, if all names have it."""
+    return "module." if all(_plain(name).startswith("module.") for name in names) else ""
+
+
+def _renamed(tensors: Mapping[str, Any], old: str, new: str) -> dict[str, Any]:
+    """A `tensors` message whose buffers and state have another prefix."""
+    def entry_of(entry: Mapping[str, Any]) -> dict[str, Any]:
+        name = _plain(entry["name"])
+        return {**entry, "name": new + name[len(old):] if name.startswith(old) else name}
+
+    return {key: _renamed(value, old, new) if key == "state" else
+            list(map(entry_of, value)) if key in ("buffers", "constants", "changing") else value
+            for key, value in tensors.items()}
+
+
+def _is_parameter(tensor: torch.Tensor) -> bool:
+    import torch
+    return isinstance(tensor, torch.nn.Parameter)
 
 
 def _are_same(one: Array, other: Array) -> bool:
@@ -1480,10 +1609,9 @@ def save(model: Union[torch.nn.Module, Array], path: str) -> int:
         tensors = {"parameters": model}
     else:
         tensors = {name: _array(tensor) for name, tensor in _trained(model).items()}
-        _warn_of_unsaved(model)
-        buffers = _describe_statistics(model)
-        if buffers:  # not as tensors, which older coordinators would take for parameters
-            header["__metadata__"]["signet_tensors"] = json.dumps({"buffers": buffers})
+        # The coordinator takes the file's tensors for trained parameters.
+        header["__metadata__"]["signet_tensors"] = json.dumps(
+            {"buffers": _describe_statistics(model), "state": _Untrained(model).describe()})
     at = 0
     for name, values in tensors.items():
         end = at + 4 * values.size
@@ -1506,30 +1634,74 @@ def load(path: str, model: Optional[torch.nn.Module] = None, *, data: Any = None
     nothing. With `data` as for train(), it computes the BatchNorm statistics from these samples.
     """
     tensors, metadata = _read_safetensors(path)
+    state = json.loads(metadata.get("signet_tensors", "{}")).get("state", {})
+    untrained = {entry["name"] for entry in _entries_in(state)}
     flat = np.concatenate([np.empty(0, np.float32)] + [
         values.ravel().astype(np.float32) for name, values in tensors.items()
-        if values.dtype.kind == "f" and not name.endswith(_STATISTICS)])
+        if values.dtype.kind == "f" and not name.endswith(_STATISTICS) and name not in untrained])
     if model is None:
         return flat
-    matched = {}
+    loaded = []
     if len(tensors) == 1 and next(iter(tensors)).split(".")[-1] == "parameters":  # one unnamed vector
         weights = _Weights(model)
         if weights.size != flat.size:
             _refuse(f"{path}: has {flat.size} parameters, but the model has {weights.size}")
         weights.set(flat)
     else:
-        matched = _match(path, {name: values.shape for name, values in tensors.items()}, model)
-        for name, tensor in matched.items():
-            _assign(tensor, tensors[name])
-    _warn_of_unsaved(model, matched.values())
-    loaded = set(map(id, matched.values()))
+        loaded = _load_by_name(path, tensors, untrained, state.get("frozen_digest", ""), model)
+    is_stale = metadata.get("buffers_round") not in (None, metadata.get("round"))
     if data is not None:
-        _compute_statistics(model, list(_norms(model).values()), _Samples(data, target), 64)
-    elif (not loaded.issuperset(map(id, _statistics(model).values()))
-          or metadata.get("buffers_round") not in (None, metadata.get("round"))):
+        with _keeping_values(model, untrained):
+            _compute_statistics(model, list(_norms(model).values()), _Samples(data, target), 64)
+    elif not set(map(id, loaded)).issuperset(map(id, _statistics(model).values())) or (
+            is_stale and _statistics(model)):
         _warn(f"{path}: has no BatchNorm statistics for its parameters, so predictions may be poor; "
               "compute them with signet.load(path, model, data=...)")
-    return _Weights(model).get().astype(np.float32) if matched and _trained(model) else flat
+    if is_stale and state.get("changing"):
+        _warn(f"{path}: no board has sent the changing buffers for its last parameters, so "
+              "predictions may be poor; see the coordinator's log")
+    return _Weights(model).get().astype(np.float32) if loaded and _trained(model) else flat
+
+
+def _load_by_name(path: str, tensors: Mapping[str, Array], untrained: set[str], digest: str,
+                  model: torch.nn.Module) -> list[Any]:
+    """Returns the entries of the state_dict that are now known to be those of the file."""
+    matched = _match(path, {name: values.shape for name, values in tensors.items()}, model, untrained)
+    found = set(map(id, matched.values()))
+    others = {name: value for name, value in _state(model).items() if digest and id(value) not in found}
+    if digest != _joint_digest({name: _digest_of(value) for name, value in others.items()}):
+        _refuse_frozen_part(path, list(others), "load the weights that the boards had into the "
+                            "model before you call signet.load()")
+    for name, tensor in matched.items():
+        (_replace if name in untrained else _assign)(tensor, tensors[name])
+    return [*matched.values(), *others.values()]
+
+
+#: For each model of reload(): what identifies the file that it has last read.
+_RELOADED: weakref.WeakKeyDictionary[Any, Tuple[int, ...]] = weakref.WeakKeyDictionary()
+
+
+def reload(path: str, model: torch.nn.Module) -> bool:
+    """Like load(), but only if the file has changed since the last call; returns whether it has.
+
+    A program that keeps predicting calls this with the board's model file. Until the board has a
+    model, the result is False. A file that does not fit raises ValueError once, and changes nothing.
+    """
+    try:
+        file = os.stat(path)
+        version = file.st_dev, file.st_ino, file.st_size, file.st_mtime_ns
+        if _RELOADED.get(model) == version:
+            return False
+        load(path, model)
+    except FileNotFoundError:
+        if os.path.isdir(os.path.dirname(path) or "."):
+            return False
+        raise
+    except ValueError:
+        _RELOADED[model] = version
+        raise
+    _RELOADED[model] = version
+    return True
 
 
 def _read_safetensors(path: str) -> Tuple[dict[str, Array], dict[str, str]]:
@@ -1547,33 +1719,41 @@ def _read_safetensors(path: str) -> Tuple[dict[str, Array], dict[str, str]]:
             if entry["dtype"] == "BF16":
                 values = (values.astype(np.uint32) << 16).view(np.float32)
             tensors[name] = values.reshape(entry["shape"])
-        return {**_buffers_in(json.loads(metadata.get("signet_tensors", "{}"))), **tensors}, metadata
+        saved = json.loads(metadata.get("signet_tensors", "{}"))
+        return {**_buffers_in(saved), **_state_in(saved.get("state", {})), **tensors}, metadata
     except (struct.error, ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
         raise ValueError(f"{path}: is cut short, or is not a safetensors file with the types "
                          f"{', '.join(_DTYPES)}; write it with signet.save") from error
 
 
-def _match(source: str, shapes: Mapping[str, Sequence[int]],
-           model: torch.nn.Module) -> dict[str, torch.Tensor]:
-    """The model's tensor for each name. All trained parameters must be among them."""
-    def unwrapped(names: Iterable[str]) -> list[str]:
-        """Also removes the prefix of DataParallel."""
-        plain = [_plain(name) for name in names]
-        wrapped = all(name.startswith("module.") for name in plain)
-        return [name[len("module."):] for name in plain] if wrapped else plain
+def _match(source: str, shapes: Mapping[str, Sequence[int]], model: torch.nn.Module,
+           untrained: Iterable[str] = ()) -> dict[str, torch.Tensor]:
+    """The model's tensor for each name. All trained parameters must be among them.
 
-    trained = _trained(model)
+    Lazy tensors get their size. Buffers that are named in `untrained` may have any shape.
+    """
+    from torch.nn.parameter import is_lazy
+
+    def unwrapped(names: Iterable[str]) -> list[str]:
+        plain = [_plain(name) for name in names]
+        start = len(_prefix_of(plain))
+        return [name[start:] for name in plain]
+
     state = {**model.state_dict(keep_vars=True), **dict(model.named_parameters())}
     own = dict(zip(unwrapped(state), state.values()))
     matched = {name: own[key] for name, key in zip(shapes, unwrapped(shapes)) if key in own}
+    for name, tensor in matched.items():
+        if is_lazy(tensor):
+            tensor.materialize(tuple(shapes[name]))
     found = set(map(id, matched.values()))
-    problems = {"the file lacks": [name for name, p in trained.items() if id(p) not in found],
+    problems = {"the file lacks": [name for name, p in _trained(model).items() if id(p) not in found],
                 "the model lacks": [name for name in shapes if name not in matched]}
     if any(problems.values()):
         lists = "; ".join(f"{what} {_listed(names)}" for what, names in problems.items() if names)
         _refuse(f"{source}: {lists}; use the model of this file, with the same parts frozen")
     for name, tensor in matched.items():
-        _check_shape(source, name, shapes[name], tensor)
+        if name not in untrained or _is_parameter(tensor):
+            _check_shape(source, name, shapes[name], tensor)
     return matched
 
 

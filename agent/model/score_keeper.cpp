@@ -6,6 +6,7 @@
 #include "agent/model/board_labels.hpp"
 #include "agent/model/decision.hpp"
 #include "core/model/file/external_file.hpp"
+#include "core/model/untrained_state.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 
@@ -26,7 +27,8 @@ TrainerScore score_of(std::string digest, const HoldoutSums& sums) {
 bool has_tensors_of_run(const ExternalTensors& file, const SharedTensors& run) {
   if (!run || run->parameters.empty() || run->matching == TensorMatching::ByPosition)
     return file.parameters.empty();
-  return same_layout(file.parameters, run->parameters) && same_layout(file.buffers, run->buffers);
+  return same_layout(file.parameters, run->parameters) && same_layout(file.buffers, run->buffers) &&
+         (!file.state || !run->state || fits_run(*file.state, *run->state));
 }
 
 Result<ExternalFile> read_model(const std::string& path, std::size_t dimension) {
@@ -54,8 +56,7 @@ void ScoreKeeper::add(Trainer& trainer, std::span<const float> parameters, const
 void ScoreKeeper::add_renewal(Trainer& trainer, std::span<const float> parameters,
                               const SharedTensors& own) {
   in_use_ = {};
-  const HoldoutSums sums =
-      measure_with(trainer, parameters, own ? own->buffers : std::vector<NamedTensor>());
+  const HoldoutSums sums = measure_with(trainer, parameters, own ? *own : ExternalTensors());
   note(trainer, score_keeper_detail::score_of(digest_in_file(parameters, own), sums));
   save();
 }
@@ -66,10 +67,15 @@ void ScoreKeeper::save() {
 }
 
 HoldoutSums ScoreKeeper::measure_with(Trainer& trainer, std::span<const float> parameters,
-                                      const std::vector<NamedTensor>& buffers) const {
-  if (buffers.empty() || !tensors_) return trainer.measure(parameters, 0);
+                                      const ExternalTensors& own) const {
+  if (!tensors_) return trainer.measure(parameters, 0);
   ExternalTensors other = *tensors_;
-  other.buffers = buffers;
+  if (!own.buffers.empty()) other.buffers = own.buffers;
+  if (own.state && other.state && affects_model(*own.state)) {
+    other.state->constants = own.state->constants;
+    other.state->changing = own.state->changing;
+  }
+  if (other == *tensors_) return trainer.measure(parameters, 0);
   trainer.use_tensors(std::make_shared<const ExternalTensors>(std::move(other)));
   HoldoutSums sums = trainer.measure(parameters, 0);
   trainer.use_tensors(tensors_);
@@ -80,8 +86,7 @@ TrainerScore ScoreKeeper::measure_in_use(Trainer& trainer, const ModelLabels& fi
   using namespace score_keeper_detail;
   const auto model = read_model(file.path, dimension_);
   if (model && has_tensors_of_run(model->tensors, tensors_))
-    return score_of(file.text("digest"),
-                    measure_with(trainer, model->parameters, model->tensors.buffers));
+    return score_of(file.text("digest"), measure_with(trainer, model->parameters, model->tensors));
   log_info("the model in use is not evaluated: {}",
            model ? "it has other tensors than the run's model" : model.error().message);
   return {file.text("digest")};

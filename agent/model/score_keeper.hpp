@@ -40,7 +40,7 @@ class ScoreKeeper {
 
  private:
   HoldoutSums measure_with(Trainer& trainer, std::span<const float> parameters,
-                           const std::vector<NamedTensor>& buffers) const;
+                           const ExternalTensors& own) const;
   TrainerScore measure_in_use(Trainer& trainer, const ModelLabels& file) const;
   void note(Trainer& trainer, TrainerScore score);
 

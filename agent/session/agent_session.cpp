@@ -236,6 +236,7 @@ void AgentSession::train_or_vote(Instant now) {
   const bool may_not_train_ahead = has_local_layers(job_->model) || rotates_votes(*job_);
   if (round.value >= job_->stop.rounds && may_not_train_ahead) return;
   if (rests(now)) return abstain_for_now(now, round);
+  if (exchange_.lacks_constants()) return;
   training_ = true;
   training_since_ = now;
   out_.add(Train{round, terms_, agent_, run(), std::exchange(counted_, nullptr)});
@@ -318,7 +319,10 @@ std::string AgentSession::status_line() const {
   if (joining_.waits_for_run()) return "waiting for a run" + at_rest;
   if (!joining_.joined() && declined()) return "declined the job: " + declined()->text;
   if (!joining_.joined()) return "looking for the coordinator" + at_rest;
-  if (download_.active()) return "fetching the backbone, " + download_.progress() + at_rest;
+  if (download_.active())
+    return (exchange_.lacks_constants() ? "fetching the frozen part, "
+                                        : "fetching the backbone, ") +
+           download_.progress() + at_rest;
   if (loading_ == Loading::UnderWay) return "loading data" + at_rest;
   if (!begun_ || !replica()) return "waiting for the run to begin" + at_rest;
   std::string round = "round " + std::to_string(replica()->next_round().value);

@@ -139,6 +139,7 @@ class AgentSession {
   bool evaluates() const;
   bool pauses_evaluation() const;
   void measure_on();
+  void go_on_with_tensors(Instant now);
   bool measures_final(Instant now);
   bool measures_end() const {
     return end_.run_is_over() && (holdout_.is_open() || exchange_.is_open());

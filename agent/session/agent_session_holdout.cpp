@@ -39,8 +39,21 @@ void AgentSession::on(Instant now, const TensorsCollected& event) {
 
 void AgentSession::on_message(Instant now, const Tensors& merged) {
   if (!exchange_.is_open()) return;
+  const bool has_waited = exchange_.lacks_constants();
   exchange_.receive(merged, out_.actions());
+  exchange_.fetch_constants(now, download_);
+  if (has_waited) return go_on_with_tensors(now);
   end_if_final(now);
+  if (!ended()) measure_on();
+}
+
+/// Does what had to wait for the constants of an external model.
+void AgentSession::go_on_with_tensors(Instant now) {
+  if (end_.run_is_over()) {
+    end_if_final(now);
+  } else {
+    advance(now);
+  }
   if (!ended()) measure_on();
 }
 

@@ -67,6 +67,8 @@ void AgentSession::leave_phase() {
   joining_.leave();
   begun_ = false;
   sync_.interrupt();
+  // The next welcome says whether the run still has these constants.
+  if (job_ && external_parameters(job_->model) > 0) download_.suspend();
   exchange_.cancel();
 }
 
@@ -251,6 +253,7 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
   declined_.forget();
   if (auto joined = exchange_.join(welcome, *job_, out_.actions()); !joined)
     return end_.exit(Ending::BadJob, joined.error().message);
+  exchange_.fetch_constants(now, download_);
   if (!begun_) {  // a restarted coordinator may continue the run, and will report its end again
     end_.forget_announcement();
   }
@@ -332,6 +335,11 @@ void AgentSession::on_message(Instant now, const FileChunk& chunk) {
   auto file = download_.add(now, chunk);
   if (!file) return end_.exit(Ending::BadJob, file.error().message);
   if (*file == nullptr) return;
+  if (external_parameters(job_->model) > 0) {
+    if (auto added = exchange_.add_constants(**file, out_.actions()); !added)
+      return end_.exit(Ending::BadJob, added.error().message);
+    return go_on_with_tensors(now);
+  }
   job_->data.media.backbone_file = *std::move(file);
   load_data();
   job_->data.media.backbone_file.reset();  // the board has stored it

@@ -9,8 +9,8 @@
 
 namespace signet {
 
-/// Fetches the backbone of a job from the coordinator, one piece a request, so that other messages
-/// wait for one piece at most.
+/// Fetches the backbone of a job, or the constants of an external model, from the coordinator: one
+/// piece a request, so that other messages wait for one piece at most.
 class FileDownload {
  public:
   explicit FileDownload(SessionOutbox& out) : out_(out) {}

@@ -88,6 +88,12 @@ Json json_row(const TraceRow& row) {
           {"test_loss", or_null(row.test.loss)}};
 }
 
+std::string peak_memory_text(const SimulateReport& r) {
+  if (r.memory_peak_bytes == 0) return "unknown";
+  return human_bytes(static_cast<double>(r.memory_peak_bytes)) +
+         (r.trace.model.tensors ? ", without the trainers" : "");
+}
+
 }  // namespace
 
 std::string simulate_table(const SimulateReport& r, Audience audience) {
@@ -104,10 +110,8 @@ std::string simulate_table(const SimulateReport& r, Audience audience) {
          table_row("each agent sent", human_bytes(static_cast<double>(t.bytes_up_per_agent))) +
          table_row("each agent received",
                    human_bytes(static_cast<double>(t.bytes_down_per_agent))) +
-         table_row("peak memory", r.memory_peak_bytes > 0
-                                      ? human_bytes(static_cast<double>(r.memory_peak_bytes))
-                                      : "unknown") +
-         table_row("digest", to_hex(t.digest)) + model_rows(r, audience) +
+         table_row("peak memory", peak_memory_text(r)) + table_row("digest", to_hex(t.digest)) +
+         model_rows(r, audience) +
          (r.comparison ? comparison_tables(*r.comparison, t)
                        : board_table(t.adapted, t.quality, measure_for(t.quality, audience)));
 }

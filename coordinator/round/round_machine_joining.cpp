@@ -115,7 +115,7 @@ Welcome RoundMachine::welcome_for(const Member& member) const {
   Welcome welcome = admission_.welcome_for(member);
   if (begun()) welcome.normalisation = *normalisation_;
   welcome.terms = terms_of(replica_.next_round());
-  if (begun() && merger_.tensors()) welcome.tensors = *merger_.tensors();
+  if (begun() && merger_.tensors()) welcome.tensors = merger_.tensors_for_agents();
   return welcome;
 }
 
@@ -165,7 +165,10 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const CatchUp
 }
 
 void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const FileRequest& request) {
-  if (roster_.find(peer) != nullptr) return out_.send(peer, answer_file_request(job_, request));
+  if (roster_.find(peer) != nullptr)
+    return out_.send(peer, merger_.tensors() ? answer_file_request(
+                                                   merger_.constants_file(request.digest), request)
+                                             : answer_file_request(job_, request));
   out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
                      replica_.next_round()});
 }

@@ -5,8 +5,11 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/digest.hpp"
 #include "core/base/median.hpp"
+#include "core/model/untrained_state.hpp"
 #include "core/wire/codec.hpp"
+#include "core/wire/tensors_codec.hpp"
 
 namespace signet {
 namespace {
@@ -35,15 +38,46 @@ double magnitude(const NamedTensor& buffer) {
   return buffer.name.ends_with("running_var") ? largest : largest * largest;
 }
 
+/// Remembers how the trainers treat the merged statistics, for their next start.
+void note_statistics_use(const std::vector<const UntrainedState*>& reports, UntrainedState& run) {
+  std::vector<double> losses;
+  for (const UntrainedState* report : reports) {
+    run.keeps_statistics = run.keeps_statistics || report->keeps_statistics;
+    if (report->first_loss > 0) losses.push_back(report->first_loss);
+  }
+  if (run.first_loss <= 0 && !losses.empty())
+    run.first_loss = static_cast<float>(median_of(std::move(losses), Middle::Upper));
+}
+
 }  // namespace
 
 TensorMerger::TensorMerger(const Job& job, RunId run, SharedTensors saved)
     : run_(run),
       dimension_(external_parameters(job.model)),
       rounds_(job.stop.rounds),
-      wait_(job.round.deadline_max * 3 / 4),  // leaves time for the evaluation that follows
-      tensors_(std::move(saved)) {
-  if (dimension_ > 0 && !tensors_) tensors_ = std::make_shared<const ExternalTensors>();
+      wait_(job.round.deadline_max * 3 / 4) {  // leaves time for the evaluation that follows
+  if (dimension_ > 0 && !saved) saved = std::make_shared<const ExternalTensors>();
+  if (saved) use_tensors(std::move(saved));
+}
+
+void TensorMerger::use_tensors(SharedTensors tensors) {
+  tensors_ = std::move(tensors);
+  const auto& state = tensors_->state;
+  const bool has_constants = state && !state->constants.empty();
+  constants_file_ = has_constants ? encode_constants(state->constants) : Bytes();
+  constants_digest_ = has_constants ? to_hex(digest(ByteView(constants_file_))) : "";
+}
+
+ExternalTensors TensorMerger::tensors_for_agents() const {
+  ExternalTensors tensors = *tensors_;
+  UntrainedState& state = tensors.state ? *tensors.state : tensors.state.emplace();
+  state.constants.clear();
+  state.constants_digest = constants_digest_;
+  return tensors;
+}
+
+ByteView TensorMerger::constants_file(const std::string& digest) const {
+  return digest == constants_digest_ ? ByteView(constants_file_) : ByteView();
 }
 
 bool TensorMerger::is_due(std::uint64_t done) const {
@@ -79,8 +113,8 @@ void TensorMerger::add(const Member& member, const Tensors& report, CoordinatorA
   if (!tensors_ || !member.ready() || report.run != run_) return;
   if (!open_ || report.round != open_->snapshot->next_round ||
       report.digest != open_->snapshot->digest) {
-    out.emplace_back(
-        SendTo{member.peer(), encode(Tensors{run_, report.round, report.digest, *tensors_})});
+    out.emplace_back(SendTo{
+        member.peer(), encode(Tensors{run_, report.round, report.digest, tensors_for_agents()})});
     return;
   }
   BoardReport& board = open_->reports[member.id.value];
@@ -89,7 +123,7 @@ void TensorMerger::add(const Member& member, const Tensors& report, CoordinatorA
   if (auto valid = check(report.tensors); !valid)
     return warn_of_report(member.name, valid.error().message, out);
   board.tensors = report.tensors;
-  if (member.weight <= 0) board.tensors.buffers.clear();  // its votes are not trusted either
+  if (member.weight <= 0) withhold_values(board.tensors);  // its votes are not trusted either
   open_->bytes += tensor_bytes(board.tensors);
 }
 
@@ -115,10 +149,13 @@ void TensorMerger::try_close(Instant now, const Roster& roster, CoordinatorActio
 
 void TensorMerger::close_final(RoundId round, CoordinatorActions& out) {
   if (open_) close(out);
-  if (!tensors_ || tensors_->buffers.empty() || tensors_->buffers_round == round.value) return;
+  if (!tensors_ || !tensors_->has_buffers() || tensors_->buffers_round == round.value) return;
   out.emplace_back(Note{NoteLevel::Warning,
-                        "no board sent BatchNorm statistics for the final model; compute them with "
-                        "signet.load(path, model, data=...)"});
+                        tensors_->buffers.empty()
+                            ? "no board sent the buffers that change in training for the final "
+                              "model, so its predictions may be poor"
+                            : "no board sent BatchNorm statistics for the final model; compute "
+                              "them with signet.load(path, model, data=...)"});
 }
 
 void TensorMerger::close(CoordinatorActions& out) {
@@ -139,21 +176,21 @@ void TensorMerger::close(CoordinatorActions& out) {
   } else if (merged.matching == TensorMatching::Unknown) {
     merged.matching = TensorMatching::ByPosition;
   }
+  const bool has_changes = merge_state(named, merged, out);
   std::vector<BoardBuffers> boards;
   for (const BoardReport* report : usable_buffers(std::move(named), out))
     boards.push_back({&report->tensors.buffers, static_cast<double>(report->samples)});
-  if (!boards.empty()) {
-    merged.buffers = merge_buffers(boards);
-    merged.buffers_round = merge.snapshot->next_round.value;
-  }
-  // Parameters and buffers may be from different reports, and too large together.
-  if (merged != *tensors_ && tensor_bytes(merged) <= kTensorBytesMax) {
-    tensors_ = std::make_shared<const ExternalTensors>(std::move(merged));
-    if (!boards.empty()) snapshot_ = merge.snapshot;
+  if (!boards.empty()) merged.buffers = merge_buffers(boards);
+  const bool is_renewed = !boards.empty() || (has_changes && merged.buffers.empty());
+  if (is_renewed) merged.buffers_round = merge.snapshot->next_round.value;
+  // The parts may be from different reports, and not fit together.
+  if (merged != *tensors_ && check_tensors(merged, dimension_)) {
+    use_tensors(std::make_shared<const ExternalTensors>(std::move(merged)));
+    if (is_renewed) snapshot_ = merge.snapshot;
     out.emplace_back(SaveTensors{tensors_});
   }
-  const auto answer =
-      encode(Tensors{run_, merge.snapshot->next_round, merge.snapshot->digest, *tensors_});
+  const auto answer = encode(
+      Tensors{run_, merge.snapshot->next_round, merge.snapshot->digest, tensors_for_agents()});
   for (const auto& [id, report] : merge.reports) out.emplace_back(SendTo{report.peer, answer});
 }
 
@@ -185,6 +222,64 @@ TensorMerger::Reports TensorMerger::usable_buffers(Reports reports, CoordinatorA
         [&](const ExternalTensors& tensors) { return magnitude(tensors.buffers[t]) > limit; });
   }
   return reports;
+}
+
+/// Returns true if a board has given its changing tensors.
+bool TensorMerger::merge_state(Reports reports, ExternalTensors& merged, CoordinatorActions& out) {
+  std::string old;
+  std::vector<const UntrainedState*> states;
+  for (const BoardReport* report : reports)
+    if (report->tensors.state)
+      states.push_back(&*report->tensors.state);
+    else
+      old = report->name;
+  if (!old.empty() && merged.state && affects_model(*merged.state) &&
+      !std::exchange(old_trainer_logged_, true))
+    out.emplace_back(Note{NoteLevel::Warning,
+                          "the trainer of agent " + old +
+                              " uses its own frozen parameters and buffers instead of the run's; "
+                              "update the agent and signet.py on that board"});
+  if (states.empty()) {
+    // Nobody trains with the values of the starting file, so the model file must not claim it.
+    if (!old.empty() && tensors_->matching != TensorMatching::ByName) merged.state.reset();
+    return false;
+  }
+  UntrainedState& state = merged.state ? *merged.state : merged.state.emplace();
+  note_statistics_use(states, state);
+  const BoardReport* source = source_of_state(std::move(reports), out);
+  if (source == nullptr || !source->tensors.state) return false;
+  take_tensors(*source->tensors.state, state);
+  return !source->tensors.state->changing.empty();
+}
+
+/// The largest board that reports the usual tensors with values of a plausible size; null if none.
+const TensorMerger::BoardReport* TensorMerger::source_of_state(Reports reports,
+                                                               CoordinatorActions& out) {
+  std::erase_if(reports, [](const BoardReport* report) {
+    return !report->tensors.state || report->tensors.state->is_withheld;
+  });
+  if (reports.empty()) return nullptr;
+  const auto equal = [](const ExternalTensors& a, const ExternalTensors& b) {
+    return a.state && b.state && same_names(*a.state, *b.state);
+  };
+  const auto size_of = [](const BoardReport* report) {
+    return report->tensors.state ? largest_change(*report->tensors.state) : 0;
+  };
+  const ExternalTensors& usual = majority_of(reports, equal).tensors;
+  std::erase_if(reports, [&](const BoardReport* report) { return !equal(report->tensors, usual); });
+  std::vector<double> sizes;
+  for (const BoardReport* report : reports) sizes.push_back(size_of(report));
+  // One board decides alone, so the smaller of two sets the limit.
+  const double limit = std::sqrt(kOutlierFactor) * median_of(std::move(sizes), Middle::Lower);
+  std::erase_if(reports, [&](const BoardReport* report) {
+    if (size_of(report) <= limit) return false;
+    warn_of_report(report->name,
+                   "its buffers are not finite, or have far larger values than on most boards; "
+                   "check the agent's data",
+                   out);
+    return true;
+  });
+  return *std::ranges::max_element(reports, {}, &BoardReport::samples);
 }
 
 /// The safetensors library sorts tensors by name, which is rarely their order in a model.

@@ -14,7 +14,7 @@ namespace signet {
 
 /// Merges the buffers of an external model, such as the statistics of batch normalisation, and
 /// keeps the names of its parameters. For certain x_k, each agent reports the tensors of its
-/// trainer and gets the merged ones as the answer.
+/// trainer and gets the merged ones as the answer. The untrained state comes from single boards.
 ///
 /// Memory: 4 d bytes during a merge, 4 d more if the model has buffers, and up to 64 MiB of
 /// reports.
@@ -25,6 +25,10 @@ class TensorMerger {
 
   /// The newest tensors; null unless the model is external.
   const SharedTensors& tensors() const { return tensors_; }
+  /// The same as agents get them, with a digest in place of the constants. They must not be null.
+  ExternalTensors tensors_for_agents() const;
+  /// The file that agents download for this digest; empty if the run has no such constants.
+  ByteView constants_file(const std::string& digest) const;
   /// True if the model is only complete at the rounds of merges.
   bool has_buffers() const { return tensors_ && tensors_->has_merged_buffers(); }
   /// The parameters that the buffers belong to; null before the first merge of this process.
@@ -66,6 +70,9 @@ class TensorMerger {
   Status check(const ExternalTensors& report) const;
   void close(CoordinatorActions& out);
   Reports usable_buffers(Reports reports, CoordinatorActions& out);
+  bool merge_state(Reports reports, ExternalTensors& merged, CoordinatorActions& out);
+  const BoardReport* source_of_state(Reports reports, CoordinatorActions& out);
+  void use_tensors(SharedTensors tensors);
   void warn_of_positions(CoordinatorActions& out);
   void warn_of_report(const std::string& agent, const std::string& why, CoordinatorActions& out);
 
@@ -74,10 +81,12 @@ class TensorMerger {
   std::uint64_t rounds_;
   Duration wait_;
   SharedTensors tensors_;
+  Bytes constants_file_;
+  std::string constants_digest_;  // empty without constants
   SharedSnapshot snapshot_;
   std::optional<Merge> open_;
   std::uint64_t left_out_ = 0;
-  bool positions_logged_ = false;
+  bool positions_logged_ = false, old_trainer_logged_ = false;
 };
 
 }  // namespace signet

@@ -1,12 +1,16 @@
 #include "core/job/external_model.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "core/base/error.hpp"
+#include "core/config/checks.hpp"
 #include "core/data/names.hpp"
+#include "core/model/file/external_file.hpp"
 #include "core/model/shape.hpp"
 #include "core/model/spec.hpp"
 
@@ -36,23 +40,64 @@ void add_unless_given(config::Table& table, std::string_view key, config::Value 
   table.push_back({std::string(key), line, std::move(value)});
 }
 
+config::IntegerRange parameters_range() {
+  return {1, kElementsMax, "parameters"};
+}
+
+Result<std::int64_t> parameters_in(const std::string& path, const ReadFile& read_file) {
+  const auto file = read_file(path);
+  if (!file) return file.error();
+  const auto count = count_external_parameters(*file);
+  if (!count) return with_prefix(path + ": ", count.error());
+  if (*count > 0 && *count <= kElementsMax) return static_cast<std::int64_t>(*count);
+  return Error{ErrorKind::Mismatch,
+               path + ": has " + std::to_string(*count) +
+                   " parameters; allowed: " + config::allowed_text(parameters_range())};
+}
+
+/// Checks model.parameters under that name, or adds it. `line` is that of model.type.
+Status complete_parameters(config::Table& model, std::size_t line, const std::string& file,
+                           const ReadFile& read_file) {
+  config::Problems problems(file);
+  const auto given = find_key(model, "parameters"), start = find_key(model, "start");
+  const auto* name = start == model.end() ? nullptr : std::get_if<std::string>(&start->value.data);
+  if (given != model.end()) {
+    config::read_integer(given->value, parameters_range(),
+                         {problems, "model.parameters", given->line});
+  } else if (name == nullptr || name->empty() || !read_file) {
+    problems.add(line, "model.parameters",
+                 "is missing; set model.start to a file from signet.save() in signet.py, which "
+                 "also gives this number");
+  } else if (const auto count =
+                 parameters_in(std::filesystem::path(file).parent_path() / *name, read_file)) {
+    add_unless_given(model, "parameters", {*count, line});
+  } else {
+    problems.add(start->line, "model.start", count.error().message);
+  }
+  if (problems.none()) return {};
+  return problems.to_error();
+}
+
 }  // namespace external_model_detail
 
-void expand_external_model(config::Table& document) {
+Status expand_external_model(config::Table& document, const std::string& file,
+                             const ReadFile& read_file) {
   using namespace external_model_detail;
   config::Table* model = table_of(document, "model");
-  if (model == nullptr) return;
+  if (model == nullptr) return {};
   const auto type = find_key(*model, "type");
-  if (type == model->end()) return;
+  if (type == model->end()) return {};
   const auto* word = std::get_if<std::string>(&type->value.data);
-  if (word == nullptr || lower_case(*word) != layer_kind_name(LayerKind::External)) return;
+  if (word == nullptr || lower_case(*word) != layer_kind_name(LayerKind::External)) return {};
   const std::size_t line = type->line;
+  if (auto known = complete_parameters(*model, line, file, read_file); !known) return known;
   config::Table layer;
   move_key("type", *model, layer);
   move_key("parameters", *model, layer);
   add_unless_given(*model, "layers", {config::List{{std::move(layer), line}}, line});
   add_unless_given(*model, "input", {config::List{{std::int64_t{1}, line}}, line});
   add_unless_given(*model, "loss", {std::string(loss_kind_name(LossKind::Reconstruction)), line});
+  return {};
 }
 
 void add_external_keys(config::KeyTable<Job>& keys) {
@@ -62,7 +107,7 @@ void add_external_keys(config::KeyTable<Job>& keys) {
       {{.path = "model.type",
         .description =
             "\"external\": your own program trains the model (docs/trainer.md). The job then needs "
-            "model.parameters and model.start instead of model.layers, model.input and model.loss.",
+            "model.start instead of model.layers, model.input and model.loss.",
         .example = "\"external\"",
         .type = "word",
         .allowed = config::join(words)},
@@ -72,10 +117,11 @@ void add_external_keys(config::KeyTable<Job>& keys) {
        never_written});
   keys.custom(
       {{.path = "model.parameters",
-        .description = "Number of parameters of an external model.",
+        .description = "Number of trained parameters of an external model. Without this key, "
+                       "Signet counts those in model.start.",
         .example = "101770",
         .type = "integer",
-        .allowed = config::allowed_text(config::IntegerRange{1, kElementsMax, "parameters"})},
+        .allowed = config::allowed_text(external_model_detail::parameters_range())},
        [](Job& /*job*/, const config::Value& /*value*/, const config::Place& place) {
          place.refuse(
              "is given, but model.type is not \"external\": set model.type = \"external\", or "

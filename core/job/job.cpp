@@ -251,12 +251,13 @@ void allow_for_local_steps(Job& job) {
       std::clamp(round.deadline_max, round.deadline_min, steps * round.deadline_min);
 }
 
-/// `agents` will replace round.agents.
+/// `agents` will replace round.agents. For `read_file`, see expand_external_model().
 Result<Job> parse(std::string_view text, const std::string& file,
-                  std::optional<std::int64_t> agents) {
+                  std::optional<std::int64_t> agents, const ReadFile& read_file) {
   auto document = config::parse_document(text, file);
   if (!document) return document.error();
-  expand_external_model(*document);
+  if (auto expanded = expand_external_model(*document, file, read_file); !expanded)
+    return expanded.error();
   Job job;
   config::Problems problems(file);
   const auto given = job_keys().read(*document, job, problems);
@@ -289,7 +290,7 @@ Result<Job> parse(std::string_view text, const std::string& file,
 }  // namespace job_detail
 
 Result<Job> parse_job(std::string_view text, const std::string& file) {
-  return job_detail::parse(text, file, std::nullopt);
+  return job_detail::parse(text, file, std::nullopt, {});
 }
 
 Job continued(Job job, const Job& saved) {
@@ -340,7 +341,7 @@ Result<Job> load_job(const std::string& file, const JobOverrides& overrides,
     return Error{ErrorKind::Malformed, file +
                                            ": is empty; `signet init` or `signet-coordinator "
                                            "sample-job` prints a job to start from"};
-  auto job = job_detail::parse(to_text(*text), file, overrides.agents);
+  auto job = job_detail::parse(to_text(*text), file, overrides.agents, read_file);
   if (!job) return job.error();
   if (auto loaded = load_backbone(*job, file, read_file); !loaded) return loaded.error();
   // Not a rule of every job: agents are told no file of the coordinator's.

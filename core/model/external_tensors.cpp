@@ -7,6 +7,8 @@
 #include <set>
 #include <string_view>
 
+#include "core/model/untrained_state.hpp"
+
 namespace signet {
 namespace {
 
@@ -18,10 +20,36 @@ bool is_valid_name(const std::string& name) {
          std::ranges::none_of(name, [](char c) { return static_cast<unsigned char>(c) < ' '; });
 }
 
-Status check_tensor(const NamedTensor& tensor, bool is_buffer) {
-  if (!is_valid_name(tensor.name))
+/// Adds the name to those of the other tensors.
+Status check_tensor_name(const std::string& name, std::set<std::string_view>& names) {
+  if (!is_valid_name(name))
     return Error{ErrorKind::Malformed, "the name of a tensor must have 1 to " +
                                            std::to_string(kNameMax) + " printable characters"};
+  if (names.insert(name).second) return {};
+  return Error{ErrorKind::Malformed, "two tensors have the name '" + name + "'"};
+}
+
+Status check_untrained(const UntrainedState& state, std::set<std::string_view>& names) {
+  constexpr std::size_t kDigestMax = 64;
+  const auto is_digest = [](const std::string& text) {
+    return text.size() <= kDigestMax &&
+           text.find_first_not_of("0123456789abcdef") == std::string::npos;
+  };
+  if (!is_digest(state.frozen_digest) || !is_digest(state.constants_digest) ||
+      !std::isfinite(state.first_loss) || state.first_loss < 0)
+    return Error{ErrorKind::Malformed, "the tensors have an invalid digest or first loss"};
+  for (const RawTensor* tensor : untrained_tensors(state)) {
+    if (auto valid = check_tensor_name(tensor->name, names); !valid) return valid;
+    const auto count = count_elements(tensor->shape), bytes = raw_value_bytes(tensor->dtype);
+    if (!count || !bytes || tensor->shape.size() > kAxesMax ||
+        tensor->data.size() != std::uint64_t{*count} * *bytes)
+      return Error{ErrorKind::Malformed,
+                   "tensor '" + tensor->name + "' has data that do not fit its type and shape"};
+  }
+  return {};
+}
+
+Status check_tensor(const NamedTensor& tensor, bool is_buffer) {
   const auto error = [&](const char* what) {
     return Error{ErrorKind::Malformed, "tensor '" + tensor.name + "' " + what};
   };
@@ -69,6 +97,9 @@ std::uint64_t tensor_bytes(const ExternalTensors& tensors) {
   for (const auto* list : {&tensors.parameters, &tensors.buffers})
     for (const NamedTensor& tensor : *list)
       bytes += tensor_bytes(tensor.name.size(), tensor.shape.size(), tensor.values.size());
+  if (tensors.state)
+    for (const RawTensor* tensor : untrained_tensors(*tensors.state))
+      bytes += tensor_bytes(tensor->name.size(), tensor->shape.size(), 0) + tensor->data.size();
   return bytes;
 }
 
@@ -80,10 +111,11 @@ Status check_tensors(const ExternalTensors& tensors, std::size_t dimension) {
   std::set<std::string_view> names;
   for (const auto* list : {&tensors.parameters, &tensors.buffers})
     for (const NamedTensor& tensor : *list) {
+      if (auto valid = check_tensor_name(tensor.name, names); !valid) return valid;
       if (auto valid = check_tensor(tensor, list == &tensors.buffers); !valid) return valid;
-      if (!names.insert(tensor.name).second)
-        return Error{ErrorKind::Malformed, "two tensors have the name '" + tensor.name + "'"};
     }
+  if (tensors.state)
+    if (auto valid = check_untrained(*tensors.state, names); !valid) return valid;
   std::uint64_t count = 0;
   for (const NamedTensor& tensor : tensors.parameters) count += elements_of(tensor.shape);
   if (names.empty() || count == dimension) return {};

@@ -3,9 +3,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/model/shape.hpp"
 
@@ -23,6 +25,33 @@ struct NamedTensor {
   bool operator==(const NamedTensor&) const = default;
 };
 
+/// A tensor of any type, whose values Signet passes on bit for bit.
+struct RawTensor {
+  std::string name, dtype;  ///< as in a safetensors file: "mask", "BOOL"
+  Shape shape;
+  Bytes data;
+
+  bool operator==(const RawTensor&) const = default;
+};
+
+/// What a model has besides its trained parameters and its merged buffers. See untrained_state.hpp.
+struct UntrainedState {
+  /// Such as frozen layers. A board reports only those that the run lacks.
+  std::vector<RawTensor> constants = {};
+  /// Buffers that change in training. They come from one board, because their mean may be wrong.
+  std::vector<RawTensor> changing = {};
+  /// In the coordinator's messages, in place of `constants`: the digest of a file with them.
+  std::string constants_digest = {};
+  /// The trainers' digest of the tensors that stay out of the model file; empty without any.
+  std::string frozen_digest = {};
+  /// The loss of the untrained model, by which trainers judge the merged buffers; 0: unknown.
+  float first_loss = 0;
+  bool keeps_statistics = false;  ///< a board trains with the merged buffers
+  bool is_withheld = false;       ///< see withhold_values()
+
+  bool operator==(const UntrainedState&) const = default;
+};
+
 /// How the trainers of a run read the parameter vector. These numbers are part of the protocol.
 enum class TensorMatching : std::uint8_t { Unknown = 0, ByName = 1, ByPosition = 2 };
 
@@ -32,8 +61,11 @@ struct ExternalTensors {
   std::vector<NamedTensor> buffers;     ///< such as the statistics of batch normalisation
   std::uint64_t buffers_round = 0;      ///< the buffers belong to x_k of this round
   TensorMatching matching = TensorMatching::Unknown;
+  std::optional<UntrainedState> state = {};  ///< none if the sender does not know of it
 
-  bool has_merged_buffers() const { return !buffers.empty() && buffers_round > 0; }
+  /// True if these tensors only fit the parameters of one round.
+  bool has_buffers() const { return !buffers.empty() || (state && !state->changing.empty()); }
+  bool has_merged_buffers() const { return has_buffers() && buffers_round > 0; }
   bool operator==(const ExternalTensors&) const = default;
 };
 using SharedTensors = std::shared_ptr<const ExternalTensors>;

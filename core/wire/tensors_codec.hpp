@@ -1,5 +1,7 @@
 #pragma once
 
+#include <vector>
+
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/wire/messages.hpp"
@@ -15,5 +17,10 @@ bool is_tensors_frame(ByteView frame);
 /// Decodes untrusted bytes. Fails with Malformed, also above kTensorBytesMax. The result still
 /// needs check_tensors().
 Result<Tensors> decode_tensors(ByteView frame);
+
+/// The file of constants that agents download. It is a message with nothing else.
+Bytes encode_constants(std::vector<RawTensor> constants);
+/// Fails like decode_tensors().
+Result<std::vector<RawTensor>> decode_constants(ByteView file);
 
 }  // namespace signet

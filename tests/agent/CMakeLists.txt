@@ -55,6 +55,8 @@ if(NOT CMAKE_CROSSCOMPILING)
   signet_add_trainer_test("pip installs signet.py from its folder and from git" pip_test.py LONG)
   signet_add_trainer_test("signet.py takes the usual PyTorch models and data" torch_module_test.py SLOW)
   signet_add_trainer_test("a PyTorch model comes out as it was evaluated" torch_fleet_test.py ${programs} SLOW)
+  signet_add_trainer_test("random PyTorch models load as they were reported" torch_models_test.py
+    $<TARGET_FILE_DIR:signet> SLOW)
   signet_add_trainer_test("the rate follows the measured smoothness" rate_test.py ${programs} SLOW)
   signet_add_trainer_test("the orthogonal outcome survives a kill" outcome_test.py ${programs} SLOW)
   signet_add_trainer_test("the agent takes the local steps of rotated votes" rotated_test.py ${programs} SLOW)

@@ -62,7 +62,7 @@ bool is_only_sent_to_boards(const std::string& field) {
   const Fields tables{"EnrolAnswer", "Welcome",     "Refuse",     "Update",    "SnapshotChunk",
                       "FileChunk",   "ModelOffers", "ModelOffer", "ModelChunk"};
   const Fields fields{"Goodbye.best", "Heartbeat.vote_received", "Tensors.buffers_round",
-                      "Tensors.matching"};
+                      "Tensors.matching", "UntrainedState.constants_digest"};
   return fields.contains(field) || tables.contains(field.substr(0, field.find('.')));
 }
 

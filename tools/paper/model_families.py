@@ -22,11 +22,11 @@ def with_batch_norm() -> nn.Module:
 
 
 class ResidualNetwork(nn.Module):
-    def __init__(self) -> None:
+    def __init__(self, norm: Callable[[int], nn.Module] = lambda channels: nn.GroupNorm(4, channels)) -> None:
         super().__init__()
 
         def convolution(inputs: int, outputs: int, stride: int) -> nn.Module:
-            return nn.Sequential(nn.Conv2d(inputs, outputs, 3, stride, 1), nn.GroupNorm(4, outputs))
+            return nn.Sequential(nn.Conv2d(inputs, outputs, 3, stride, 1), norm(outputs))
 
         self.stem = nn.Sequential(convolution(1, 12, 2), nn.ReLU(), convolution(12, 24, 2), nn.ReLU())
         self.residual = nn.Sequential(convolution(24, 24, 1), nn.ReLU(), convolution(24, 24, 1))
@@ -102,6 +102,7 @@ FAMILIES = {
     "dense": Family(lambda: perceptron(196, 64, 32, 10), data.pictures, 64),
     "batch-norm": Family(with_batch_norm, data.pictures, 64),
     "residual-cnn": Family(ResidualNetwork, data.pictures, 16),
+    "residual-batch-norm": Family(lambda: ResidualNetwork(nn.BatchNorm2d), data.pictures, 16),
     "fine-tuning": Family(ResidualNetwork, data.pictures, 16, data.inverted_pictures),
     "1d-cnn": Family(signal_network, data.vibrations, 16),
     "lstm": Family(CharacterLstm, data.next_characters, 16),

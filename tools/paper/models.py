@@ -16,9 +16,9 @@ from study import Arm, Study, add_only, add_seeds, chosen, seeds_of
 
 ROUNDS, ROTATED_ROUNDS = 400, 100
 # The families of model_families.py, and AdamW's first rate for each; others follow, see Study.tune().
-FIRST_RATES = {"dense": 0.01, "batch-norm": 0.015, "residual-cnn": 0.015, "fine-tuning": 0.01, "1d-cnn": 0.015,
-               "lstm": 0.04, "transformer": 0.02, "embedding": 0.03, "autoencoder": 0.007, "unscaled-targets": 0.05,
-               "plain-cnn": 0.015, "gru-forecast": 0.03}
+FIRST_RATES = {"dense": 0.01, "batch-norm": 0.015, "residual-cnn": 0.015, "residual-batch-norm": 0.015,
+               "fine-tuning": 0.01, "1d-cnn": 0.015, "lstm": 0.04, "transformer": 0.02, "embedding": 0.03,
+               "autoencoder": 0.007, "unscaled-targets": 0.05, "plain-cnn": 0.015, "gru-forecast": 0.03}
 ADAMW = "pooled AdamW"
 VOTES: dict[str, list[str]] = {"equal": [], "unequal": ["--unequal"]}
 SCALED = {f"equal, loss x {scale}": ["--loss-scale", scale] for scale in ("0.01", "100")}

@@ -1,15 +1,21 @@
 #include "core/model/file/external_file.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <optional>
 #include <utility>
 
 #include "core/base/json.hpp"
+#include "core/model/untrained_state.hpp"
 
 namespace signet {
 namespace {
+
+/// The key of a file's metadata that has the JSON of tensors_from_json().
+constexpr const char* kTensorsKey = "signet_tensors";
 
 /// A list in a JSON object; an empty one if the key is absent, null if it is of another type.
 const Json* list_in(const Json& object, const char* key) {
@@ -46,14 +52,90 @@ std::optional<NamedTensor> tensor_of(const Json& entry) {
   return tensor;
 }
 
-bool read_list(const Json* list, std::vector<NamedTensor>& tensors) {
+/// False if the key has another type than `value`, which stays as it is if the key is absent.
+template <typename T>
+bool read_field(const Json& object, const char* key, T& value) {
+  const auto found = object.find(key);
+  if (found == object.end()) return true;
+  if (found->type() != Json(value).type()) return false;
+  value = found->get<T>();
+  return true;
+}
+
+std::string hex_of_data(ByteView data) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string text;
+  for (const std::byte byte : data) {
+    text += kDigits[std::to_integer<std::size_t>(byte) / 16];
+    text += kDigits[std::to_integer<std::size_t>(byte) % 16];
+  }
+  return text;
+}
+
+std::optional<Bytes> data_of_hex(std::string_view text) {
+  if (text.size() % 2 != 0) return std::nullopt;
+  Bytes data;
+  for (const char* at = text.data(); at != text.data() + text.size(); at += 2) {
+    std::uint8_t value = 0;
+    const auto read = std::from_chars(at, at + 2, value, 16);
+    if (read.ptr != at + 2) return std::nullopt;
+    data.push_back(std::byte{value});
+  }
+  return data;
+}
+
+std::optional<RawTensor> raw_tensor_of(const Json& entry) {
+  auto named = tensor_of(entry);
+  std::string dtype, hex;
+  if (!named || !read_field(entry, "dtype", dtype) || !read_field(entry, "data", hex))
+    return std::nullopt;
+  auto data = data_of_hex(hex);
+  if (!data) return std::nullopt;
+  return RawTensor{std::move(named->name), dtype, std::move(named->shape), *std::move(data)};
+}
+
+template <typename Tensor>
+bool read_list(const Json* list, std::optional<Tensor> (*read)(const Json&),
+               std::vector<Tensor>& tensors) {
   if (list == nullptr) return false;
   for (const Json& entry : *list) {
-    auto tensor = tensor_of(entry);
+    auto tensor = read(entry);
     if (!tensor) return false;
     tensors.push_back(*std::move(tensor));
   }
   return true;
+}
+
+bool read_state(const Json& json, UntrainedState& state) {
+  if (const auto loss = json.find("first_loss"); loss != json.end())
+    state.first_loss = float_of(*loss);
+  return json.is_object() &&
+         read_list(list_in(json, "constants"), raw_tensor_of, state.constants) &&
+         read_list(list_in(json, "changing"), raw_tensor_of, state.changing) &&
+         read_field(json, "frozen_digest", state.frozen_digest) &&
+         read_field(json, "keeps_statistics", state.keeps_statistics);
+}
+
+/// Without `has_data`, each entry only names a tensor of the same file.
+Json json_of_state(const UntrainedState& state, bool has_data) {
+  const auto list_of = [&](const std::vector<RawTensor>& tensors) {
+    Json list = Json::array();
+    for (const RawTensor& tensor : tensors) {
+      Json entry{{"name", tensor.name}};
+      if (has_data) {
+        entry["dtype"] = tensor.dtype;
+        entry["shape"] = tensor.shape;
+        entry["data"] = hex_of_data(tensor.data);
+      }
+      list.push_back(std::move(entry));
+    }
+    return list;
+  };
+  return {{"constants", list_of(state.constants)},
+          {"changing", list_of(state.changing)},
+          {"frozen_digest", state.frozen_digest},
+          {"first_loss", state.first_loss},
+          {"keeps_statistics", state.keeps_statistics}};
 }
 
 bool is_statistic(const TensorView& tensor) {
@@ -71,17 +153,25 @@ bool is_unnamed(const std::vector<NamedTensor>& parameters) {
          (parameters[0].name == "parameters" || parameters[0].name.ends_with(".parameters"));
 }
 
-/// signet.save() puts buffers into the metadata, because older coordinators take every tensor for a
-/// parameter.
-Status add_saved_buffers(ByteView file, ExternalTensors& tensors) {
+/// The tensors that the metadata describe. signet.save() puts their values there, too.
+Result<ExternalTensors> tensors_in_metadata(ByteView file) {
   const auto metadata = metadata_from_safetensors(file);
   if (!metadata) return metadata.error();
-  const auto found = std::ranges::find(*metadata, "signet_tensors", &Metadata::value_type::first);
-  if (found == metadata->end() || !tensors.buffers.empty()) return {};
-  auto saved = tensors_from_json(found->second);
-  if (!saved) return saved.error();
-  tensors.buffers = std::move(saved->buffers);
-  return {};
+  const auto found = std::ranges::find(*metadata, kTensorsKey, &Metadata::value_type::first);
+  return found == metadata->end() ? ExternalTensors() : tensors_from_json(found->second);
+}
+
+/// Moves the tensors that `state` names from `views` into it.
+void take_untrained(std::vector<TensorView>& views, UntrainedState& state) {
+  std::map<std::string, RawTensor*> wanted;
+  for (auto* list : {&state.constants, &state.changing})
+    for (RawTensor& tensor : *list) wanted[tensor.name] = &tensor;
+  std::erase_if(views, [&](const TensorView& view) {
+    const auto found = wanted.find(view.name);
+    if (found == wanted.end()) return false;
+    *found->second = {view.name, view.dtype, view.shape, to_bytes(view.data)};
+    return true;
+  });
 }
 
 /// Converts a piece at a time, because one tensor may be the whole model.
@@ -121,6 +211,9 @@ Result<ExternalFile> split_tensors(std::vector<TensorView> views, std::size_t di
 Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
   auto views = tensors_in_safetensors(file);
   if (!views) return views.error();
+  auto saved = tensors_in_metadata(file);
+  if (!saved) return saved.error();
+  if (saved->state) take_untrained(*views, *saved->state);
   auto model = split_tensors(*std::move(views), dimension);
   if (!model) return model;
   if (model->parameters.size() != dimension)
@@ -133,9 +226,22 @@ Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension) {
   if (!std::ranges::all_of(model->parameters, [](float value) { return std::isfinite(value); }))
     return Error{ErrorKind::Malformed, "has values that are not finite"};
   if (is_unnamed(model->tensors.parameters)) model->tensors.parameters.clear();
-  if (auto added = add_saved_buffers(file, model->tensors); !added) return added.error();
+  if (model->tensors.buffers.empty()) model->tensors.buffers = std::move(saved->buffers);
+  model->tensors.state = std::move(saved->state);
   if (auto valid = check_tensors(model->tensors, dimension); !valid) return valid.error();
   return model;
+}
+
+Result<std::size_t> count_external_parameters(ByteView file) {
+  auto views = tensors_in_safetensors(file);
+  if (!views) return views.error();
+  auto saved = tensors_in_metadata(file);
+  if (!saved) return saved.error();
+  if (saved->state) take_untrained(*views, *saved->state);
+  std::size_t count = 0;
+  for (const TensorView& view : *views)
+    if (!is_integer(view) && !is_statistic(view)) count += count_elements(view.shape).value_or(0);
+  return count;
 }
 
 std::vector<ByteView> ModelParts::views() const {
@@ -181,9 +287,17 @@ ModelParts safetensors_parts(const std::vector<ParameterBlock>& blocks,
     values.push_back(view_bytes(std::span<const float>(tensor.values)));
     add_block(tensor);
   }
-  if (!tensors->buffers.empty())
+  if (tensors->has_buffers())
     metadata.emplace_back("buffers_round", std::to_string(tensors->buffers_round));
-  return {safetensors_header(named, metadata, 0), std::move(values)};
+  std::vector<TensorView> untrained;
+  if (const auto& state = tensors->state; state && *state != UntrainedState()) {
+    metadata.emplace_back(kTensorsKey, print_json(Json{{"state", json_of_state(*state, false)}}));
+    for (const RawTensor* tensor : untrained_tensors(*state)) {
+      untrained.push_back({tensor->name, tensor->dtype, tensor->shape, tensor->data});
+      values.emplace_back(tensor->data);
+    }
+  }
+  return {safetensors_header(named, metadata, untrained), std::move(values)};
 }
 
 std::string tensors_to_json(const ExternalTensors& tensors) {
@@ -199,6 +313,7 @@ std::string tensors_to_json(const ExternalTensors& tensors) {
   for (const NamedTensor& tensor : tensors.buffers)
     json["buffers"].push_back(
         Json{{"name", tensor.name}, {"shape", tensor.shape}, {"values", tensor.values}});
+  if (tensors.state) json["state"] = json_of_state(*tensors.state, true);
   return print_json(json);
 }
 
@@ -210,9 +325,11 @@ Result<ExternalTensors> tensors_from_json(std::string_view text) {
   if (std::ranges::count(text, '[') + std::ranges::count(text, '{') > kListsMax) return invalid;
   const Json json = parse_json(text);
   ExternalTensors tensors;
-  if (!json.is_object() || !read_list(list_in(json, "parameters"), tensors.parameters) ||
-      !read_list(list_in(json, "buffers"), tensors.buffers))
+  if (!json.is_object() || !read_list(list_in(json, "parameters"), tensor_of, tensors.parameters) ||
+      !read_list(list_in(json, "buffers"), tensor_of, tensors.buffers))
     return invalid;
+  const auto state = json.find("state");
+  if (state != json.end() && !read_state(*state, tensors.state.emplace())) return invalid;
   return tensors;
 }
 

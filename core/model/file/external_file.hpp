@@ -21,6 +21,9 @@ struct ExternalFile {
 /// parameters.
 Result<ExternalFile> read_external_file(ByteView file, std::size_t dimension);
 
+/// The number of trained parameters in such a file. Fails like tensors_in_safetensors().
+Result<std::size_t> count_external_parameters(ByteView file);
+
 /// A model file whose values are not copied. They must outlive it.
 struct ModelParts {
   Bytes header;
@@ -31,9 +34,9 @@ struct ModelParts {
   Bytes joined() const;
 };
 
-/// The parts of to_safetensors(), but with the names, fixed rows and buffers of `tensors`, which
-/// must have passed check_tensors(). `blocks` are used if `tensors` is null or the trainers ignore
-/// its names.
+/// The parts of to_safetensors(), but with the names, fixed rows, buffers and state of `tensors`,
+/// which must have passed check_tensors(). `blocks` are used if `tensors` is null or the trainers
+/// ignore its names.
 ModelParts safetensors_parts(const std::vector<ParameterBlock>& blocks,
                              std::span<const float> parameters, Metadata metadata,
                              const SharedTensors& tensors);

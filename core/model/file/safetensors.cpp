@@ -194,10 +194,7 @@ Status check_names(const Json& header, const std::vector<ParameterBlock>& blocks
   return {};
 }
 
-}  // namespace
-
-Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metadata& metadata,
-                         std::size_t backbone_bytes) {
+Json header_of_blocks(const std::vector<ParameterBlock>& blocks, const Metadata& metadata) {
   Json header = Json::object();
   for (const auto& [key, value] : metadata) header["__metadata__"][key] = value;
   std::size_t end = 0;
@@ -208,11 +205,14 @@ Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metada
                           {"shape", block.shape},
                           {"data_offsets", {block.offset * sizeof(float), end * sizeof(float)}}};
   }
-  if (backbone_bytes > 0)
-    header[std::string(kBackboneTensor)] = {
-        {"dtype", "U8"},
-        {"shape", Shape{backbone_bytes}},
-        {"data_offsets", {end * sizeof(float), end * sizeof(float) + backbone_bytes}}};
+  return header;
+}
+
+std::size_t bytes_of_blocks(const std::vector<ParameterBlock>& blocks) {
+  return blocks.empty() ? 0 : (blocks.back().offset + blocks.back().size) * sizeof(float);
+}
+
+Bytes with_length(const Json& header) {
   std::string text = print_json(header);
   text.append((8 - text.size() % 8) % 8, ' ');
 
@@ -221,6 +221,32 @@ Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metada
   std::memcpy(start.data(), &header_size, sizeof(header_size));
   std::memcpy(start.data() + sizeof(header_size), text.data(), text.size());
   return start;
+}
+
+}  // namespace
+
+Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metadata& metadata,
+                         std::size_t backbone_bytes) {
+  Json header = header_of_blocks(blocks, metadata);
+  const std::size_t end = bytes_of_blocks(blocks);
+  if (backbone_bytes > 0)
+    header[std::string(kBackboneTensor)] = {{"dtype", "U8"},
+                                            {"shape", Shape{backbone_bytes}},
+                                            {"data_offsets", {end, end + backbone_bytes}}};
+  return with_length(header);
+}
+
+Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metadata& metadata,
+                         const std::vector<TensorView>& others) {
+  Json header = header_of_blocks(blocks, metadata);
+  std::size_t end = bytes_of_blocks(blocks);
+  for (const TensorView& tensor : others) {
+    header[tensor.name] = {{"dtype", tensor.dtype},
+                           {"shape", tensor.shape},
+                           {"data_offsets", {end, end + tensor.data.size()}}};
+    end += tensor.data.size();
+  }
+  return with_length(header);
 }
 
 Bytes to_safetensors(const std::vector<ParameterBlock>& blocks, std::span<const float> parameters,

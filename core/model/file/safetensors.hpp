@@ -48,6 +48,10 @@ struct TensorView {
   ByteView data;
 };
 
+/// Like the other safetensors_header(), for a file in which `others` follow the parameters.
+Bytes safetensors_header(const std::vector<ParameterBlock>& blocks, const Metadata& metadata,
+                         const std::vector<TensorView>& others);
+
 /// All tensors of a file in the order of its header. Fails with Malformed like
 /// parameters_from_safetensors(), or if the size of a tensor contradicts its dtype and shape.
 Result<std::vector<TensorView>> tensors_in_safetensors(ByteView file);

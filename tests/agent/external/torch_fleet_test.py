@@ -28,7 +28,7 @@ WORDS, X = torch.randint(4, (1600,)), torch.randn(1600, 2) + 6
 Y = (X[:, 0] > 6).long()
 X[800:, 1] += 4
 JOB = """name = "mine"
-model = { type = "external", parameters = 18, start = "start.safetensors", loss = "softmax_cross_entropy" }
+model = { type = "external", start = "start.safetensors", loss = "softmax_cross_entropy" }
 data.classes = 2
 evaluate = { holdout = 0.1, every = 20 }
 round = { agents = 2, quorum = 2 }
@@ -42,9 +42,14 @@ class Model(torch.nn.Module):
         parts = [("words", nn.Embedding(4, 2, padding_idx=1)), ("norm", nn.BatchNorm1d(2)), ("last", nn.Linear(2, 2))]
         for name, part in parts[::order]:
             self.add_module(name, part)
+        self.frozen = nn.Linear(2, 2).requires_grad_(False)
+        self.register_buffer("calls", torch.tensor(0))
+        self.register_buffer("unused", torch.rand(100_000))  # takes several pieces to download
 
     def forward(self, words, x):
-        return self.last(self.norm(x)) + 0.1 * self.words(words)
+        self.calls += self.training
+        x = self.norm(x)
+        return self.last(x) + 0.1 * self.words(words) + self.frozen(x) * (self.calls % 7 + 10) / 100
 
 
 def train():
@@ -52,7 +57,7 @@ def train():
     board, calls = signet.board()[0], iter(range(10 ** 9))
 
     def held_loss(outputs, targets):
-        if outputs.requires_grad and next(calls) == 200 and os.path.exists("hold"):
+        if outputs.requires_grad and next(calls) == 210 and os.path.exists("hold"):
             os.makedirs("held", exist_ok=True)
             wait_for(lambda: not os.path.exists("hold"), "the end of the hold", 300)
         return loss(outputs, targets)

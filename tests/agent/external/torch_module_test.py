@@ -154,30 +154,6 @@ class Modules(unittest.TestCase):
         with torch.autocast("cpu", torch.bfloat16):
             self.assertEqual(list(map(results, rounds)), expected)
 
-    def test_buffers_that_the_file_lacks_are_named(self):
-        model = nn.Sequential(nn.Linear(5, 5), nn.BatchNorm1d(5), nn.Linear(5, 2))
-        model.register_buffer("ramp", torch.arange(5), persistent=False)
-        with tempfile.NamedTemporaryFile() as file:
-            calls = [functools.partial(signet.save, model, file.name), functools.partial(signet.load, file.name, model),
-                     functools.partial(signet.train, model, F.cross_entropy, (X, Y), rounds=0)]
-            self.assertEqual([warnings_of(call) for call in calls], [[]] * 3)
-            model.register_buffer("order", torch.randperm(5))
-            prune.random_unstructured(model[0], "weight", 0.5)
-            for call in calls:
-                [warning] = warnings_of(call)
-                self.assertRegex(warning, r"buffers: order, 0\.weight_mask\. .*manual_seed")
-
-    def test_frozen_parameters_that_the_file_lacks_are_named(self):
-        model = nn.Sequential(nn.Linear(5, 5).requires_grad_(False), nn.Linear(5, 2))
-        with tempfile.NamedTemporaryFile() as file:
-            for call in (functools.partial(signet.save, model, file.name),
-                         functools.partial(signet.load, file.name, model),
-                         functools.partial(signet.train, model, F.cross_entropy, (X, Y), rounds=0)):
-                [warning] = warnings_of(call)
-                self.assertRegex(warning, r"frozen parameters: 0\.weight, 0\.bias\. .*manual_seed")
-            signet.save(model.requires_grad_(True), file.name)
-            self.assertEqual(warnings_of(lambda: signet.load(file.name, model.requires_grad_(False))), [])
-
     def test_rows_that_are_not_finite_do_not_spoil_the_statistics(self):
         inputs, labels = torch.randn(1000, 5) + 10, torch.arange(1000) % 2
         inputs[::200, 2] = torch.nan
@@ -432,6 +408,147 @@ class Refusals(unittest.TestCase):
         plain.last = X
         plain.register_forward_hook(lambda module, inputs, outputs: setattr(module, "last", outputs))
         torch.testing.assert_close(gradient_of(plain, (X, Y)), plain_gradient(plain))
+
+
+def stateful(seed, frozen_outputs=5):
+    """Has a frozen layer, constant buffers of many types, and buffers that change."""
+    torch.manual_seed(seed)
+    model = nn.Sequential(nn.Linear(5, frozen_outputs).requires_grad_(False),
+                          nn.utils.spectral_norm(nn.Linear(frozen_outputs, 3)), nn.Linear(3, 2))
+    prune.random_unstructured(model[2], "weight", 0.5)
+    for name, values in {"keys": torch.randint(2 ** 62, (3,)), "mask": torch.randn(4).log(), "on": torch.rand(9) > 0.5,
+                         "fine": torch.randn(2, dtype=torch.float64), "wave": torch.randn(2, dtype=torch.cfloat),
+                         "coarse": torch.randn(2).bfloat16(), "edges": torch.eye(3).to_sparse()}.items():
+        model.register_buffer(name, values)
+    return model
+
+
+def run_tensors(learner, **state):
+    """What an agent would send for a run that has begun with this learner's model."""
+    learner.adopt({"parameters": [], "state": {"constants": [], "changing": [], "frozen_digest": ""}})
+    tensors = learner.describe(learner.weights.get(), 64)
+    tensors["state"].update(state)
+    return tensors
+
+
+class WholeState(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.path = folder.name + "/model.safetensors"
+
+    def assert_same(self, one, other):
+        torch.testing.assert_close(one.state_dict(), other.state_dict(), rtol=0, atol=0, equal_nan=True)
+
+    def test_load_gives_every_tensor_bit_for_bit_and_nothing_warns(self):
+        saved, loaded = stateful(1), stateful(2)
+        self.assertEqual(warnings_of(signet.save, saved, self.path) + warnings_of(signet.load, self.path, loaded)
+                         + warnings_of(signet.train, stateful(3), F.cross_entropy, (X, Y), rounds=0), [])
+        self.assert_same(loaded, saved)
+        self.assertEqual(signet.load(self.path).size, 18 + 8)
+
+    def test_load_gives_lazy_layers_their_size(self):
+        saved = nn.Sequential(nn.Linear(5, 3), nn.BatchNorm1d(3, affine=False)).eval()
+        loaded = nn.Sequential(nn.LazyLinear(3), nn.LazyBatchNorm1d(affine=False)).eval()
+        signet.save(saved, self.path)
+        signet.load(self.path, loaded)
+        self.assertTrue(loaded(X).equal(saved(X)))
+
+    def test_a_large_frozen_part_is_left_out_and_must_be_the_same(self):
+        def model_with(seed, outputs):
+            model = stateful(seed, outputs)
+            model[0].load_state_dict(stateful(1, outputs)[0].state_dict())
+            return model
+
+        saved, loaded = model_with(1, 84_000), model_with(2, 84_000)
+        signet.save(saved, self.path)
+        self.assertNotIn("0.weight", signet._read_safetensors(self.path)[0])
+        signet.load(self.path, loaded)
+        self.assert_same(loaded, saved)
+        tensors = run_tensors(learner_of(saved, (X, Y)))
+        learner_of(loaded, (X, Y)).adopt(tensors)
+        other = model_with(3, 84_000)
+        other[0].weight[7, 1] += 1e-6
+        before = copy.deepcopy(other.state_dict())
+        with self.assertRaisesRegex(ValueError, r"another frozen part .*0\.weight.*before you call signet.load"):
+            signet.load(self.path, other)
+        torch.testing.assert_close(other.state_dict(), before, equal_nan=True)
+        with self.assertRaisesRegex(ValueError, r"another frozen part .*0\.weight.*same weights on all boards"):
+            learner_of(other, (X, Y)).adopt(tensors)
+
+    def test_a_board_takes_the_values_of_the_run_and_then_sends_only_what_changes(self):
+        first, second = stateful(1), stateful(2)
+        tensors = run_tensors(learner_of(first, (X, Y)))
+        learner = learner_of(nn.DataParallel(second), (X, Y))
+        learner.adopt(tensors)
+        learner.weights.set(signet._Weights(first).get())
+        self.assert_same(second, first)
+        list(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, 1, 0)))
+        state = learner.describe(learner.weights.get(), 64)["state"]
+        self.assertEqual((state["constants"], [entry["name"] for entry in state["changing"]]),
+                         ([], ["1.weight_u", "1.weight_v"]))
+        # An evaluation is that of the run's model, although the board has trained on.
+        self.assertFalse(second[1].weight_u.equal(first[1].weight_u))
+        self.assertAlmostEqual(learner.evaluate(learner.weights.get()).loss,
+                               F.cross_entropy(first.eval()(X), Y).item(), 5)
+        del second.keys
+        with self.assertRaisesRegex(ValueError, "untrained tensors keys, .*signet.save"):
+            learner_of(second, (X, Y)).adopt(tensors)
+
+    def test_a_run_that_cannot_save_them_gets_a_warning(self):
+        [warning] = warnings_of(learner_of(stateful(1), (X, Y)).adopt, {"parameters": []})
+        self.assertRegex(warning, "too old to save frozen parameters and buffers")
+        self.assertEqual(warnings_of(learner_of(nn.Linear(5, 2), (X, Y)).adopt, {"parameters": []}), [])
+
+    def test_a_row_that_is_not_finite_does_not_spoil_a_running_average(self):
+        model, inputs = nn.Linear(5, 2), X.clone()
+        model.register_buffer("level", torch.zeros(5))
+        model.register_forward_pre_hook(lambda module, given: setattr(module, "level", module.level + given[0].mean(0)))
+        inputs[20, 1] = torch.nan
+        gradient_of(model, (inputs, Y))
+        self.assertTrue(model.level.isfinite().all())
+
+    def test_reload_reads_each_version_of_a_file_once(self):
+        model, other = stateful(1), stateful(1)
+        self.assertFalse(signet.reload(self.path, model))
+        for seed in 2, 3:
+            signet.save(stateful(seed), self.path + ".new")
+            os.replace(self.path + ".new", self.path)
+            self.assertEqual([signet.reload(self.path, one) for one in (model, model, other)], [True, False, True])
+            self.assert_same(model, stateful(seed))
+        signet.save(nn.Linear(2, 2), self.path)
+        with self.assertRaisesRegex(ValueError, "the file lacks"):
+            signet.reload(self.path, model)
+        self.assertFalse(signet.reload(self.path, model))
+        self.assert_same(model, stateful(3))
+        with self.assertRaises(FileNotFoundError):
+            signet.reload(self.path + ".typo/model.safetensors", model)
+
+
+class MergedStatistics(unittest.TestCase):
+    """A board whose rows are all of class 0, and a model that names class 0 below the mean."""
+
+    def keeps_after_merge(self, merged_mean, **run):
+        model = nn.Sequential(nn.BatchNorm1d(1), nn.Linear(1, 2, bias=False))
+        model[1].weight.data = torch.tensor([[-1.0], [1.0]])
+        learner = learner_of(model, (X[:, :1], Y * 0))
+        tensors = run_tensors(learner_of(model, (X[:, :1], Y * 0)), **run)
+        learner.adopt(tensors)
+        learner.describe(learner.weights.get(), 64)
+        tensors["buffers"][0]["values"] = [merged_mean]
+        learner.adopt(tensors)
+        list(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, 1, 0)))
+        report = learner.describe(learner.weights.get(), 64)
+        self.assertEqual(report["buffers"][0]["values"] == [merged_mean], report["state"]["keeps_statistics"])
+        return report["state"]["keeps_statistics"]
+
+    def test_they_are_kept_if_they_clearly_raise_the_loss(self):
+        self.assertEqual([self.keeps_after_merge(mean) for mean in (-2, X[:, 0].mean().item(), 2)],
+                         [True, False, False])
+
+    def test_the_first_loss_and_the_decision_are_those_of_the_run(self):
+        self.assertFalse(self.keeps_after_merge(-2, first_loss=100))
+        self.assertTrue(self.keeps_after_merge(2, keeps_statistics=True))
 
 
 class Seeds(unittest.TestCase):

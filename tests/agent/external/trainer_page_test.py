@@ -18,11 +18,11 @@ SKIPPED = 4
 FLOWER_TASK = """import torch
 
 def Net():
-    return torch.nn.Sequential(torch.nn.Linear(4, 32), torch.nn.ReLU(), torch.nn.Linear(32, 3))
+    return torch.nn.Sequential(torch.nn.Linear(4, 32), torch.nn.ReLU(), torch.nn.Linear(32, 10))
 
-def load_data(partition_id, num_partitions):
+def load_data(partition_id, num_partitions, batch_size):
     rows = [{"img": row, "label": row[:3].argmax()} for row in torch.randn(600, 4)[partition_id::num_partitions]]
-    return [torch.utils.data.DataLoader(part, batch_size=32) for part in (rows[60:], rows[:60])]
+    return [torch.utils.data.DataLoader(part, batch_size) for part in (rows[60:], rows[:60])]
 """
 
 
@@ -73,6 +73,15 @@ class Page(unittest.TestCase):
         self.assertTrue(out.endswith(self.blocks["trainer", "run"][1]), out)
         self.assertIn("vote, 2 agents, 3 parameters", out)
 
+    def follow_the_next_run(self, text):
+        """The page's program goes on answering while the board takes another model."""
+        command = "cd attic; " + text["use"].split("|")[1]
+        with self.start(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as program:
+            print("0,0,3,0", file=program.stdin, flush=True)
+            self.assertEqual(program.stdout.readline(), "2\n")
+            self.assertIn("in use on 'attic', 'cellar'", self.run_commands(text["train"].strip() + " --rounds 200"))
+            self.assertEqual(program.communicate("3,0,0,0\n0,3,0,0\n"), ("0\n1\n", "the board has a new model\n"))
+
     def test_two_boards_train_a_pytorch_model(self):
         text = {name: block[0] for (part, name), block in self.blocks.items() if part == "torch"}
         self.write("mine.toml", text["job"])
@@ -86,8 +95,10 @@ class Page(unittest.TestCase):
         self.assertIn("vote, 10 agents, 259 parameters", self.run_commands(text["simulate"]))
         self.write("task.py", FLOWER_TASK)
         self.write("train.py", text["flower"])
-        self.assertIn("vote, 2 agents, 259 parameters", self.run_commands(text["simulate"].replace("10", "2")))
+        self.assertRegex(self.run_commands(text["flower_run"]), r"(?s)2 agents, 490 parameters.*accuracy +(0\.9|9|1)")
         self.write("train.py", text["program"])
+        self.run_commands(text["start"])
+        self.write("predict.py", text["predict"])
 
         # Keys as on a network, but on this machine alone.
         local = f"tcp://127.0.0.1:{self.port} --encryption on --page ''"
@@ -100,6 +111,9 @@ class Page(unittest.TestCase):
                     commands = commands.replace("signet-agent serve", "exec signet-agent serve")
                     boards.append(self.start(f"mkdir {board}; cp train.py {board}; cd {board}; {commands}"))
                 self.assertIn("in use on 'attic', 'cellar'", self.run_commands(text["train"]))
+                self.assertEqual(self.run_commands("cp predict.py attic; cd attic; " + text["use"]),
+                                 self.blocks["torch", "use"][1])
+                self.follow_the_next_run(text)
             finally:
                 for process in (coordinator, *boards):
                     process.terminate()

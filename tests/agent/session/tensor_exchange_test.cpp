@@ -1,3 +1,4 @@
+#include "core/wire/tensors_codec.hpp"
 #include "tests/agent/session/session_fixture.hpp"
 
 namespace signet {
@@ -5,6 +6,19 @@ namespace {
 
 ExternalTensors tensors_with_mean(float mean, std::uint64_t round = 0) {
   return {{{"weight", {test::kAgentDimension}}}, {{"running_mean", {1}, {mean}}}, round};
+}
+
+std::vector<RawTensor> some_constants() {
+  return {{"frozen", "U8", {3}, to_bytes(view_bytes("abc"))}};
+}
+
+Bytes constants_file() {
+  return encode_constants(some_constants());
+}
+
+ExternalTensors naming_constants(ExternalTensors tensors) {
+  tensors.state.emplace().constants_digest = to_hex(digest(ByteView(constants_file())));
+  return tensors;
 }
 
 /// The session of an external model with held-out samples; in round 0, with its vote sent.
@@ -24,7 +38,12 @@ class ExchangingSession : public test::SessionFixture {
     begun.begun = true;
     begun.tensors = std::move(start);
     hear(begun);
-    trained();
+    welcomed = begun;
+    if (training) trained();
+  }
+  void hear_constants() {
+    REQUIRE(last_sent<FileRequest>() != nullptr);
+    hear(FileChunk{last_sent<FileRequest>()->digest, 0, 1, constants_file()});
   }
   void collected() {
     REQUIRE(collecting);
@@ -35,6 +54,8 @@ class ExchangingSession : public test::SessionFixture {
     REQUIRE(portion);
     step(Measured{portion->parameters, {50, 0, 1, {}, {}, {}}});
   }
+
+  Welcome welcomed;
 };
 
 TEST_CASE("an agent evaluates and stores a model with its merged buffers", "[agent][session]") {
@@ -61,6 +82,38 @@ TEST_CASE("an agent evaluates and stores a model with its merged buffers", "[age
   const auto model = agent.session().exchange().model(&*agent.session().replica());
   CHECK(model.replica->digest() == agent.other.at(1).digest());
   CHECK(model.tensors == agent.tensors);
+}
+
+TEST_CASE("an agent downloads the constants once, and trains only with them", "[agent][session]") {
+  ExchangingSession agent(naming_constants(tensors_with_mean(0)));
+  CHECK(agent.last_sent<Vote>() == nullptr);
+  CHECK(agent.session().model().replica == nullptr);
+  CHECK(agent.session().status_line().starts_with("fetching the frozen part"));
+  if (GENERATE(false, true)) {
+    agent.step(Connected{});
+    agent.hear(agent.welcomed);
+    CHECK_FALSE(agent.training);
+  }
+  agent.hear_constants();
+  REQUIRE(agent.training);
+  CHECK(agent.tensors->state == UntrainedState{.constants = some_constants()});
+  agent.trained();
+  agent.step(Connected{});
+  agent.hear(agent.welcomed);
+  CHECK_FALSE(agent.session().exchange().lacks_constants());
+}
+
+TEST_CASE("an evaluation waits for the constants that a merge has added", "[agent][session]") {
+  ExchangingSession agent;
+  agent.goodbye(GoodbyeReason::Finished, 0);
+  agent.collected();
+  agent.hear(Tensors{agent.run, {0}, 0, naming_constants(tensors_with_mean(5))});
+  CHECK_FALSE(agent.portion);
+  agent.hear_constants();
+  CHECK(agent.tensors->state->constants == some_constants());
+  agent.measured();
+  REQUIRE(agent.exit);
+  CHECK(agent.exit->ending == Ending::Finished);
 }
 
 TEST_CASE("an agent waits for the final merge, but not for ever", "[agent][session]") {

@@ -1,5 +1,7 @@
 #include <limits>
 
+#include "core/model/untrained_state.hpp"
+#include "core/wire/tensors_codec.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet {
@@ -98,6 +100,79 @@ TEST_CASE("the names of a starting model count as confirmed once a trainer repor
   for (const char* name : {"ada", "bob", "cy"}) run.report(name, batch_norm(2, 1));
   CHECK(run.answered("ada", 2, 1));
   CHECK(run.machine().merger().tensors()->matching == TensorMatching::ByName);
+}
+
+RawTensor raw(const std::string& name, float value) {
+  return {name, "F32", {1}, to_bytes(std::as_bytes(std::span(&value, 1)))};
+}
+
+ExternalTensors with_state(UntrainedState state) {
+  return {.parameters = batch_norm(0, 1).parameters, .state = std::move(state)};
+}
+
+RunState starting_with(UntrainedState untrained) {
+  RunState state = test::round_state();
+  state.tensors = std::make_shared<const ExternalTensors>(with_state(std::move(untrained)));
+  return state;
+}
+
+TEST_CASE("constants stay, and agents get them only as a download", "[coordinator][round]") {
+  const std::vector constants{raw("frozen", 7)};
+  const bool is_in_start = GENERATE(false, true);
+  MergingRun run(10,
+                 starting_with({.constants = is_in_start ? constants : std::vector<RawTensor>()}));
+  run.first_round();
+  run.report("ada", with_state({.constants = {raw("frozen", is_in_start ? 1.0F : 7.0F)}}));
+  run.report("bob", with_state({.constants = {raw("frozen", 2)}}));
+  run.report("cy", with_state({.constants = {raw("frozen", 3), raw("of_another_model", 4)}}));
+  CHECK(run.machine().merger().tensors()->state->constants == constants);
+  CHECK_FALSE(run.machine().merger().has_buffers());
+  const UntrainedState told = *run.last_to<Tensors>("bob")->tensors.state;
+  CHECK(told.constants.empty());
+  CHECK(*decode_constants(run.machine().merger().constants_file(told.constants_digest)) ==
+        constants);
+  run.tell(run.peer_of("bob"), FileRequest{told.constants_digest});
+  CHECK(run.last_to<FileChunk>("bob") != nullptr);
+  run.tell(run.peer_of("bob"), FileRequest{"0123"});
+  CHECK(run.last_to<Refuse>("bob") != nullptr);
+}
+
+TEST_CASE("changing buffers come from one board with plausible values", "[coordinator][round]") {
+  const float odd = GENERATE(1e6F, std::numeric_limits<float>::quiet_NaN());
+  MergingRun run(10, starting_with({.constants = {raw("frozen", 7), raw("u", 0)}}));
+  run.first_round();
+  run.report("ada", with_state({.changing = {raw("u", odd)}, .first_loss = 1}));
+  run.report("bob", with_state({.changing = {raw("u", 2)}, .first_loss = 3}));
+  run.report("cy", with_state({.changing = {raw("u", -2)}, .keeps_statistics = true}));
+  CHECK(run.warned("the tensors of agent ada are left out: its buffers are not finite, or"));
+  CHECK(run.machine().merger().tensors()->state == UntrainedState{.constants = {raw("frozen", 7)},
+                                                                  .changing = {raw("u", 2)},
+                                                                  .first_loss = 3,
+                                                                  .keeps_statistics = true});
+  CHECK(run.machine().merger().has_buffers());
+  CHECK(run.last_to<Tensors>("ada")->tensors.state->changing == std::vector{raw("u", 2)});
+}
+
+TEST_CASE("boards that withhold their buffers do not outvote another", "[coordinator][round]") {
+  MergingRun run;
+  run.first_round();
+  ExternalTensors withheld = with_state({.changing = {raw("u", 1)}});
+  CHECK(withhold_values(withheld));
+  run.report("ada", withheld);
+  run.report("bob", withheld);
+  run.report("cy", with_state({.changing = {raw("u", 2)}}));
+  CHECK(run.machine().merger().tensors()->state->changing == std::vector{raw("u", 2)});
+}
+
+TEST_CASE("the model has no constants that no trainer has taken", "[coordinator][round]") {
+  const bool has_new_trainer = GENERATE(false, true);
+  MergingRun run(10, starting_with({.constants = {raw("frozen", 7)}}));
+  run.first_round();
+  run.report("ada", has_new_trainer ? with_state({}) : batch_norm(1, 1));
+  run.report("bob", batch_norm(1, 1));
+  run.report("cy", batch_norm(1, 1));
+  CHECK(run.warned("the trainer of agent cy uses its own frozen parameters"));
+  CHECK(run.machine().merger().tensors()->state.has_value() == has_new_trainer);
 }
 
 TEST_CASE("a finished run that is started again keeps its buffers", "[coordinator][round]") {

@@ -12,6 +12,7 @@
 #include "core/job/data_values.hpp"
 #include "core/job/job.hpp"
 #include "core/job/job_card.hpp"
+#include "core/model/file/safetensors.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -388,6 +389,32 @@ TEST_CASE("a job is told which of its data keys are wrong", "[core][job][keys]")
   CHECK(external_parameters(
             require_job("name = \"x\"\nmodel.type = \"External\"\nmodel.parameters = 3").model) ==
         3);
+}
+
+TEST_CASE("model.parameters follows from model.start, and errors name both keys", "[job]") {
+  const auto load = [](const std::string& keys) {
+    return load_job("jobs/x.toml", {}, [&](const std::string& path) -> Result<Bytes> {
+      if (path == "jobs/x.toml")
+        return to_bytes(view_bytes("name = \"x\"\nmodel.type = \"external\"\n" + keys));
+      if (path == "jobs/empty") return to_safetensors({}, {}, {{"format", "pt"}});
+      if (path != "jobs/start") return Error{ErrorKind::Missing, path + ": does not exist"};
+      return to_safetensors({{"w", {2, 3}, 0, 6}, {"n.running_var", {1}, 6, 1}},
+                            std::vector<float>(7), {});
+    });
+  };
+  const auto job = load("model.start = \"start\"");
+  REQUIRE(job);
+  CHECK(external_parameters(job->model) == 6);
+  for (const auto& [keys, message] : std::vector<std::pair<std::string, std::string>>{
+           {"", "x.toml:2: model.parameters: is missing; set model.start"},
+           {"model.parameters = 0", "x.toml:3: model.parameters: is 0"},
+           {"model.start = \"other\"", "x.toml:3: model.start: jobs/other: does not exist"},
+           {"model.start = \"empty\"", "model.start: jobs/empty: has 0 parameters"}}) {
+    const auto failed = load(keys);
+    REQUIRE_FALSE(failed);
+    INFO(failed.error().message);
+    CHECK(failed.error().message.find(message) != std::string::npos);
+  }
 }
 
 }  // namespace data_keys_test

@@ -3,6 +3,7 @@
 #include <limits>
 
 #include "core/base/random.hpp"
+#include "core/model/untrained_state.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet {
@@ -52,6 +53,62 @@ TEST_CASE("an external model's file has names unless its trainers ignore them", 
   tensors.matching = TensorMatching::ByPosition;
   CHECK(written().parameters == Floats{1, 2, 3, 4, 5});
   CHECK(written().tensors == ExternalTensors{});
+}
+
+UntrainedState some_state() {
+  const Floats mask{-std::numeric_limits<float>::infinity(), 0};
+  return {.constants = {{"mask", "F32", {2}, to_bytes(std::as_bytes(std::span(mask)))},
+                        {"frozen.running_var", "U8", {3}, to_bytes(view_bytes("abc"))}},
+          .changing = {{"count", "I64", {}, to_bytes(view_bytes("\xff\xfe-large"))}},
+          .frozen_digest = "0af3",
+          .first_loss = 2.25F,
+          .keeps_statistics = true};
+}
+
+TEST_CASE("the untrained state survives a model file and JSON bit for bit", "[core][model]") {
+  const ExternalTensors tensors{
+      .parameters = {{"w", {2}}}, .buffers = {{"running_mean", {1}, {8}}}, .state = some_state()};
+  const Bytes file = safetensors_parts({{"0.external.parameters", {2}, 0, 2}}, Floats{1, 2}, {},
+                                       std::make_shared<const ExternalTensors>(tensors))
+                         .joined();
+  const auto model = read_external_file(file, 2);
+  REQUIRE(model);
+  CHECK(model->parameters == Floats{1, 2});
+  CHECK(model->tensors == tensors);
+  CHECK(*count_external_parameters(file) == 2);
+  CHECK(tensors_in_safetensors(file)->back().dtype == "I64");
+  CHECK(*tensors_from_json(tensors_to_json(tensors)) == tensors);
+  for (const char* state : {"3", R"({"frozen_digest": 1})", R"({"changing": [{"shape": []}]})",
+                            R"({"constants": [{"name": "a", "data": "0g"}]})",
+                            R"({"constants": [{"name": "a", "data": "012"}]})"})
+    CHECK_FALSE(tensors_from_json(std::string(R"({"state": )") + state + "}"));
+}
+
+TEST_CASE("an invalid untrained state is refused with the reason", "[core][model]") {
+  const auto why = [](auto spoil) {
+    UntrainedState state = some_state();
+    spoil(state);
+    const Status valid = check_tensors({.parameters = {{"w", {2}}}, .state = state}, 2);
+    return valid ? "" : valid.error().message;
+  };
+  const std::string unfit = "tensor 'count' has data that do not fit its type and shape";
+  CHECK(why([](auto& /*state*/) {}).empty());
+  CHECK(why([](auto& state) { state.changing[0].name = "w"; }) == "two tensors have the name 'w'");
+  CHECK(why([](auto& state) { state.changing[0].dtype = "I63"; }) == unfit);
+  CHECK(why([](auto& state) { state.changing[0].data.pop_back(); }) == unfit);
+  CHECK(why([](auto& state) { state.frozen_digest = "no"; }).ends_with("digest or first loss"));
+  CHECK(why([](auto& state) { state.first_loss = -1; }).ends_with("digest or first loss"));
+  CHECK(why([](auto& state) { state.changing[0].data.resize(3 << 20); }).ends_with("is 3145728"));
+}
+
+TEST_CASE("a run can evaluate only a file whose untrained tensors it knows", "[core][model]") {
+  UntrainedState file = some_state();
+  std::swap(file.constants, file.changing);
+  CHECK(fits_run(file, some_state()));
+  CHECK(fits_run({}, some_state()));
+  file.frozen_digest = "11";
+  CHECK_FALSE(fits_run(file, some_state()));
+  CHECK_FALSE(fits_run({.constants = {{"other", "U8", {0}, {}}}}, some_state()));
 }
 
 TEST_CASE("invalid tensors are refused with the reason", "[core][model]") {
