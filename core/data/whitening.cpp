@@ -150,9 +150,21 @@ Directions main_directions(const Dataset& data, const DataSummary& own, bool com
       visit(vector_of(batch.features));
     }
   };
+  // All rows have the same length here, or a direction could be a copy of one odd row.
+  Vectors main = strongest(data.features_count(), 6, [&](const VisitRow& visit) {
+    each_row([&](const Vector& row) { visit(row.normalized()); });
+  });
+  for (Vector& vector : main) vector.normalize();
+  std::vector<float> squares(main.size());
+  each_row([&](const Vector& row) {
+    for (std::size_t i = 0; i < main.size(); ++i) {
+      const float part = main[i].dot(row);
+      squares[i] += part * part;
+    }
+  });
   Directions directions;
-  for (const Vector& vector : strongest(data.features_count(), 6, each_row))
-    append(vector / std::sqrt(static_cast<float>(count)), directions);
+  for (std::size_t i = 0; i < main.size(); ++i)
+    append(main[i] * std::sqrt(squares[i] / static_cast<float>(count)), directions);
   return directions;
 }
 

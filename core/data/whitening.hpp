@@ -19,8 +19,8 @@ inline constexpr std::size_t kDirectionSamplesMin = 200;
 /// Gives all inputs the root mean square of the deviations of those that vary.
 void use_common_deviation(const DataSummary& summary, Normalisation& scales);
 
-/// A board's principal components, each as long as its deviation, after a normalisation by
-/// rounded(`own`). None with too few samples.
+/// The principal components of a board's rows, after a normalisation by rounded(`own`) and to the
+/// length 1. Each is as long as the deviation of the unscaled rows along it. None with too few samples.
 Directions main_directions(const Dataset& data, const DataSummary& own, bool common_scale);
 
 /// Sets the whitening of `run`. A board's weight and spread count at most as four times those of

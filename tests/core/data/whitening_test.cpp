@@ -1,5 +1,6 @@
 #include "core/data/whitening.hpp"
 
+#include <functional>
 #include <numeric>
 
 #include "core/base/random.hpp"
@@ -64,6 +65,25 @@ TEST_CASE("a strong direction shrinks to the variance of one input, whatever one
     std::ranges::fill(boards[0].directions.units, unit);
     CHECK(common_share(whitened()) < 0.7);
     CHECK(whitened().gain <= 4);
+  }
+}
+
+TEST_CASE("no direction is a copy of an odd row", "[core][data]") {
+  constexpr std::size_t kRows = 1000, kWide = 200;
+  Rng rng(GENERATE(1U, 2U, 3U));
+  std::vector<float> values(kRows * kWide);
+  for (std::size_t i = 0; i < values.size(); ++i)
+    values[i] = static_cast<float>((i < kWide ? 5 : 1) * rng.normal());
+  const std::span odd(values.data(), kWide);
+  const Dataset data({kWide}, values, {}, {});
+  const Directions found = main_directions(data, data.summarise(kWide), false);
+  REQUIRE(found.units.size() == kDirectionsMax);
+  const auto dot = [](const auto& a, const auto& b) {
+    return std::inner_product(a.begin(), a.end(), b.begin(), 0.0, std::plus(), std::multiplies<double>());
+  };
+  for (std::size_t first = 0; first < found.entries.size(); first += kWide) {
+    const auto direction = std::span(found.entries).subspan(first, kWide);
+    CHECK(std::abs(dot(direction, odd)) / std::sqrt(dot(direction, direction) * dot(odd, odd)) < 0.4);
   }
 }
 
