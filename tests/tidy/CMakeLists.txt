@@ -23,6 +23,7 @@ if(NOT CMAKE_CROSSCOMPILING)
     purge_test.sh ${signet_packages_dir} SLOW)
   signet_add_script("tidy: an upgrade restarts the agent, its trainer and its other services, and an installation none"
     upgrade_test.sh ${signet_packages_dir})
+  signet_add_script("tidy: a node of the Helm chart keeps its privacy budget" helm_join_test.sh)
   signet_add_script("tidy: a complete test run fails if a test is skipped for an unexpected reason"
     skips_test.sh)
   signet_add_script("tidy: ./dev test builds and runs the quick suite, a folder, or all tests"

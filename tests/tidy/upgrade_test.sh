@@ -5,7 +5,7 @@ set -euo pipefail
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 mkdir "$scratch"/{bin,systemd,signet-agent}
-sed "s#/run/systemd/system#$scratch/systemd#; s#/var/lib/#$scratch/#; s#/etc/signet/#$scratch/#" "$1/agent/postinst" >"$scratch/postinst"
+sed "s#/run/systemd/system#$scratch/systemd#; s#/var/lib/#$scratch/#; s#/etc/signet/#$scratch/#g" "$1/agent/postinst" >"$scratch/postinst"
 : >"$scratch/agent.toml"
 
 # The check of a board without data passes only with the service's runtime folder.
@@ -29,3 +29,10 @@ restarted() { # EARLIER_VERSION
 
 diff <(echo 'signet-agent.service signet-trainer.service signet-predict@*.service signet-record@*.service') <(restarted 0.4.1)
 diff <(echo) <(restarted '')
+
+# Only a file with a broker's password is closed to other users.
+echo 'SIGNET_MQTT=mqtt://me:secret@broker' >"$scratch/predict.room.env"
+echo 'SIGNET_MQTT=mqtt://broker:1883' >"$scratch/record.env"
+chmod 644 "$scratch"/*.env
+restarted 0.11.0 >/dev/null
+diff <(printf '%s\n' 640 644) <(stat -c %a "$scratch/predict.room.env" "$scratch/record.env")

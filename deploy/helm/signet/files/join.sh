@@ -22,6 +22,19 @@ fi
 
 server_key >agent.toml.new
 cat /config/agent.toml >>agent.toml.new
+
+# An upgrade without the earlier values must not make a node send votes without noise, nor give it an empty ledger.
+# The chart writes each key in full, on a line of its own.
+busybox grep -s '^privacy\.[a-z_]* = ' agent.toml | while read -r line; do
+  busybox grep -q "^${line%% *} = " /config/agent.toml && continue
+  printf '\n%s\n' "$line" >>agent.toml.new
+  echo "keeping $line; to remove it, delete that line in $STATE_PATH/agent.toml on node $NODE_NAME"
+done
+has_budget() { busybox grep -qsE '^[^#]*epsilon_max *=' "$1"; }
+if has_budget agent.toml && ! has_budget agent.toml.new; then
+  echo "$STATE_PATH/agent.toml on node $NODE_NAME has a privacy budget; add it to agent.config, or delete its line" >&2
+  exit 3
+fi
 signet-agent run --check --config agent.toml.new
 busybox sync agent.toml.new
 busybox mv agent.toml.new agent.toml

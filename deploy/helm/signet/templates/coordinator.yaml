@@ -1,11 +1,11 @@
 {{- $component := list . "coordinator" -}}
+# A Secret, because the configuration may have the password of a broker.
 apiVersion: v1
-kind: ConfigMap
+kind: Secret
 metadata:
   {{- include "signet.metadata" $component | nindent 2 }}
 data:
-  coordinator.toml: |
-    {{- include "signet.coordinatorToml" . | nindent 4 }}
+  coordinator.toml: {{ include "signet.coordinatorToml" . | b64enc | quote }}
 ---
 apiVersion: v1
 kind: Service
@@ -72,7 +72,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
-          configMap: {name: {{ .Release.Name }}-coordinator}
+          secret: {secretName: {{ .Release.Name }}-coordinator, defaultMode: 288}  # 0440
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:
