@@ -135,7 +135,7 @@ void TensorMerger::try_close(Instant now, const Roster& roster, CoordinatorActio
   if (!open_ || (open_->final && open_->reports.empty())) return;
   const auto is_missing = [this](const auto& entry) {
     const Member* member = &entry.second;
-    return member->live() && member->ready() && member->abilities.sends_tensors &&
+    return member->live() && member->ready() &&
            (open_->final || open_->voters.contains(member->id.value)) &&
            !open_->reports.contains(member->id.value);
   };
