@@ -48,11 +48,6 @@ class LabelStep final : public RowFilter {
                       source_ == LabelSource::File ? "name the file after its class"
                                                    : "put the file in a folder named after its "
                                                      "class, and include that folder in the path");
-    if (source_ != LabelSource::Column && !is_utf8(of_path_))
-      return error_in({file_}, ErrorKind::Mismatch,
-                      "the label " + quoted_text(of_path_) + " in the path is not valid UTF-8",
-                      source_ == LabelSource::File ? "rename the file" : "rename the folder",
-                      Cause::UnknownClass);
     return RowFilter::begin(layout);
   }
 
@@ -131,6 +126,7 @@ class LabelStep final : public RowFilter {
   static std::string name_of_label(std::string_view text) { return composed(trimmed(text)); }
 
   std::optional<std::int32_t> number_of(std::string_view text) {
+    if (!is_utf8(text)) return std::nullopt;
     const bool is_cell = column_ > 0;
     const std::string name = is_cell ? plain_word(name_of_label(text)) : name_of_label(text);
     if (missing_.has(text) && std::ranges::count(spec().class_names, name) == 0) return -1;
@@ -169,6 +165,10 @@ class LabelStep final : public RowFilter {
     const std::string start =
         (column_ == 0 && source_ != LabelSource::File ? "the folder " : "the label ") +
         quoted_text(label);
+    if (!is_utf8(label))  // The table has checked its cells, so this label is from a path.
+      return make_error(ErrorKind::Mismatch, start + " is not valid UTF-8",
+                        source_ == LabelSource::File ? "rename the file" : "rename the folder",
+                        Cause::UnknownClass);
     if (!classes().empty())
       return make_error(
           ErrorKind::Mismatch, start + " is none of the job's classes " + names_text(classes()),

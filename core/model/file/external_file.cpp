@@ -1,13 +1,13 @@
 #include "core/model/file/external_file.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <limits>
 #include <map>
 #include <optional>
 #include <utility>
 
+#include "core/base/from_text.hpp"
 #include "core/base/json.hpp"
 #include "core/model/untrained_state.hpp"
 
@@ -75,11 +75,10 @@ std::string hex_of_data(ByteView data) {
 std::optional<Bytes> data_of_hex(std::string_view text) {
   if (text.size() % 2 != 0) return std::nullopt;
   Bytes data;
-  for (const char* at = text.data(); at != text.data() + text.size(); at += 2) {
-    std::uint8_t value = 0;
-    const auto read = std::from_chars(at, at + 2, value, 16);
-    if (read.ptr != at + 2) return std::nullopt;
-    data.push_back(std::byte{value});
+  for (std::size_t at = 0; at < text.size(); at += 2) {
+    const auto value = from_text<std::uint8_t>(text.substr(at, 2), 16);
+    if (!value) return std::nullopt;
+    data.push_back(std::byte{*value});
   }
   return data;
 }

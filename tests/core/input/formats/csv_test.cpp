@@ -2,7 +2,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "core/input/bytes/file_text.hpp"
+#include "core/base/text.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"

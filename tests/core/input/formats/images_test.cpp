@@ -80,14 +80,16 @@ TEST_CASE("files that systems create beside pictures are ignored", "[data][pictu
                                  "not supported for pictures"});
 }
 
-TEST_CASE("names of folders match in any encoding", "[data][pictures]") {
+TEST_CASE("names of folders match with separate accents, and must be UTF-8", "[data][pictures]") {
   const Disk disk{{"d/Tu\u0308r/1.png", shot(1)}, {"d/Stra\u00DFe/2.png", shot(2)}};
   CHECK(labels_of(load_dataset(spec_of({"Stra\u00DFe", "T\u00FCr"}), "d", Part::Train,
                                files_of(disk))) == std::map<int, int>{{1, 1}, {2, 0}});
   const Disk windows{{"d/T\xFCr/1.png", shot(1)}};  // from an archive without Unicode
-  test::check_fails(
-      load_dataset(spec_of({"Stra\u00DFe", "T\u00FCr"}), "d", Part::Train, files_of(windows)),
-      ErrorKind::Mismatch, {"'T?r' in the path is not valid UTF-8; rename the folder"});
+  DataSpec gathers = spec_of({});
+  gathers.gathers_classes = true;
+  for (const DataSpec& spec : {spec_of({"Stra\u00DFe", "T\u00FCr"}), gathers})
+    check_fails(load_dataset(spec, "d", Part::Train, files_of(windows)), ErrorKind::Mismatch,
+                {"the folder 'T?r' is not valid UTF-8; rename the folder"});
 }
 
 TEST_CASE("folders are numbers of classes, or their names are gathered", "[data][pictures]") {

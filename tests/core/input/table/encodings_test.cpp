@@ -63,7 +63,7 @@ TEST_CASE("names, labels, units and numbers are read in data.encoding", "[input]
   }
   // The second byte of this character is that of the separator.
   const Dataset japanese = loaded(classes_of("y", "cp932"), "x|y\n1|\x83\x7C\n2|b\n");
-  CHECK(japanese.notes().classes == Texts{"ポ", "b"});
+  CHECK(japanese.notes().classes == Texts{"b", "ポ"});
 }
 
 TEST_CASE("invalid bytes in what the job uses are an error with the line", "[input][encoding]") {
