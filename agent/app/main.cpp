@@ -26,7 +26,6 @@
 #include "agent/doctor/look_at_storage.hpp"
 #include "agent/external/external_trainer.hpp"
 #include "agent/finder/finder.hpp"
-#include "agent/join/introduce.hpp"
 #include "agent/join/join.hpp"
 #include "agent/label/label.hpp"
 #include "agent/model/later_rows.hpp"
@@ -276,10 +275,6 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   daemon.prepare_by(
       {keep_backbone, [data, &config](const Job& job) { return measure_job(config, *data, job); }});
   if (options.serve) daemon.stay([data] { data->release(); });
-  daemon.on_rejection([config] {
-    introduce_board(
-        config, EnrolledName(config.key_file, service_state_folder()).read().value_or(host_name()));
-  });
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });

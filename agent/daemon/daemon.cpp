@@ -218,7 +218,6 @@ void AgentDaemon::look_at_connection() {
   const std::uint64_t connections = transport_.connections();
   if (std::exchange(connections_, connections) == connections) return;
   handshakes_failed_ = 0;
-  rejected_ = false;
   offers_.connected();
   run_->step(Connected{});
 }
@@ -226,7 +225,7 @@ void AgentDaemon::look_at_connection() {
 void AgentDaemon::look_for_trouble() {
   using Trouble = AgentTransport::Trouble;
   const Trouble trouble = transport_.trouble();
-  if (trouble == Trouble::Denied) key_rejected();
+  if (trouble == Trouble::Denied) run_->step(KeyDenied{});
   if (trouble != Trouble::NoCommonGround && trouble != Trouble::Silent) return;
   // The transport repeats its attempts.
   ++handshakes_failed_;
@@ -243,16 +242,6 @@ void AgentDaemon::look_for_trouble() {
       "coordinator's key, or only one side uses encryption; start the coordinator in the folder "
       "that holds its key and signet.fleet, or run `signet-agent join` again",
       config_.coordinator, times);
-}
-
-void AgentDaemon::key_rejected() {
-  run_->step(KeyDenied{});
-  if (!tell_rejection_ || std::exchange(rejected_, true)) return;
-  if (!finder_) finder_ = std::make_unique<Worker>(waker_);
-  finder_->post([tell = tell_rejection_]() -> Worker::Completion {
-    tell();
-    return [] {};
-  });
 }
 
 void AgentDaemon::look_for_coordinator() {

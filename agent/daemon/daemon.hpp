@@ -38,9 +38,6 @@ class AgentDaemon {
   /// thread that may block.
   using Find = std::function<Result<std::vector<std::string>>()>;
   void find_by(Find find);
-  /// Sets a function that is called when the coordinator begins to reject the board's key, on a
-  /// thread that may block.
-  void on_rejection(std::function<void()> tell) { tell_rejection_ = std::move(tell); }
   /// Sets the function that reads changed data again. Without it, the initial data are kept.
   void renew_data_by(DataWatch::Renew renew, DataWatch::Confirm confirm) {
     parts_.renew = std::move(renew);
@@ -78,7 +75,6 @@ class AgentDaemon {
   void receive();
   void look_at_connection();
   void look_for_trouble();
-  void key_rejected();
   void look_for_coordinator();
   void found(const Result<std::vector<std::string>>& addresses);
   void report_status();
@@ -102,8 +98,6 @@ class AgentDaemon {
   std::function<void()> reload_ = [] {};
   Decline tell_decline_ = [](ExitCode, const std::string&) {};
   std::string declined_;  // the last reason for tell_decline_
-  std::function<void()> tell_rejection_;
-  bool rejected_ = false;  // since the last established connection
   Find find_;
   Instant next_find_ = kNever;
   std::string find_failed_;  // last logged reason
@@ -111,7 +105,7 @@ class AgentDaemon {
   Allowance allowance_;
   ModelKeeper model_;
   ModelTaker offers_;
-  std::unique_ptr<Worker> finder_;  // for find_ and tell_rejection_; null until needed
+  std::unique_ptr<Worker> finder_;  // null without find_
   AgentRun::Parts parts_;
   std::unique_ptr<AgentRun> run_;  // null before run(); last, because its thread uses the parts
 };

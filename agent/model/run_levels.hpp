@@ -1,5 +1,5 @@
 // A model fits the levels that it was trained with. A board could find others in the middle of a
-// run: after a restart, its log may have grown, and an agent of 0.9 has another rule for levels.
+// run: after a restart, its log may have grown.
 #pragma once
 
 #include <optional>

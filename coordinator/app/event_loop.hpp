@@ -42,10 +42,10 @@ class RunSource {
 /// events to Lifecycle and to the open run, and answers one request of an operator.
 class EventLoop {
  public:
-  /// The service's ports and page must be open.
+  /// The service's port and page must be open.
   EventLoop(Service& service, RunSource& source, const StopSignals& signals);
 
-  /// Turns until a signal or the source ends it. Fails if the ports cannot be reopened. `start`
+  /// Turns until a signal or the source ends it. Fails if the port cannot be reopened. `start`
   /// ends before the first turn.
   Status run(std::unique_ptr<LongStart> start);
   /// The exit code that the last run has caused.

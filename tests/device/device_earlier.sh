@@ -33,9 +33,8 @@ is_present() { # PACKAGE: installed in the version of this tree
   [[ $(installed_version "$1") == "$(dpkg-deb -f "$(package_file "$device_arch" "$1")" Version)" ]]
 }
 
-# Serves the earlier packages instead of the present ones, if their guide installs from a repository and not from files.
+# Serves the earlier packages instead of the present ones.
 offer_earlier_packages() { # TREE
-  [[ -n $(commands_of docs/boards.md source "$1") ]] || return 0
   package_tree=$1 make_repository "$device_work/earlier" "$device_work/keys"
   serve_repository "$device_work/earlier"
   run_guide source "$1"

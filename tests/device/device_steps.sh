@@ -5,7 +5,7 @@
 
 readonly agent_data=/var/lib/signet-agent/data
 
-coordinator_unit=signet-serve # The guides of earlier versions enable signet-coordinator.
+readonly coordinator_unit=signet-serve
 
 device_step_started=0
 begin_step() { # TEXT
@@ -114,9 +114,7 @@ step_install() { # [TREE]
   begin_step "install${1:+ $device_from}, configure, start (the guide's commands)"
   if (($# == 0)); then run_guide source; fi
   run_guide coordinator "$@"
-  # The guides of earlier versions start that job themselves.
-  if [[ ! -e $device_disk/etc/signet/job.toml ]]; then expect "the job does not start" start_digits_job; fi
-  if is_active signet-coordinator; then coordinator_unit=signet-coordinator; fi
+  expect "the job does not start" start_digits_job
   expect "the coordinator's service is not active" is_active "$coordinator_unit"
   expect_soon "it does not say what it waits for" 10 status_says "$coordinator_unit" 'waiting for agents'
   run_guide token "$@"

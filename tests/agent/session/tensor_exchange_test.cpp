@@ -134,7 +134,7 @@ TEST_CASE("an agent waits for the final merge, but not for ever", "[agent][sessi
   CHECK(*agent.tensors == tensors_with_mean(0));
 }
 
-TEST_CASE("an agent sends no tensors to an older coordinator", "[agent][session]") {
+TEST_CASE("an agent sends no tensors if its welcome has none", "[agent][session]") {
   ExchangingSession agent(std::nullopt);
   agent.goodbye(GoodbyeReason::Finished, 0);
   agent.measured();
