@@ -85,7 +85,7 @@ TEST_CASE("a withdrawn token is refused", "[system][keys]") {
   scene.ordered({"token", "--revoke", "1"});
   auto joining = scene.join(0, first);
   require_exit(scene, joining, 7);
-  CHECK(words_missing(joining.err(), {"not known to this coordinator", "withdrawn"}) == "");
+  CHECK(words_missing(joining.err(), {"does not accept the token", "withdrawn"}) == "");
   scene.ordered({"token", "--revoke", "all"});
   auto other = scene.join(1, second);
   require_exit(scene, other, 7);

@@ -198,7 +198,6 @@ TEST_CASE("a lost update is requested when a heartbeat reports its round", "[age
   SessionFixture fixture;
   fixture.join_and_vote();
   fixture.beat(1, Activity::Idle, false);
-  CHECK(fixture.last_sent<CatchUpRequest>() == nullptr);  // the answer may have overtaken it
   const auto* request = fixture.last_sent<CatchUpRequest>();
   REQUIRE(request != nullptr);
   CHECK(request->next_round == RoundId{0});

@@ -195,7 +195,7 @@ TEST_CASE("bytes that are no request get no answer", "[coordinator][enrolment]")
     for (auto& byte : noise) byte = static_cast<std::byte>(rng.below(256));
     CHECK_FALSE(fixture.registrar->answer(fixture.now, noise));
   }
-  CHECK_FALSE(fixture.registrar->answer(fixture.now, key_of("x"), encode(EnrolAnswer{})));
+  CHECK_FALSE(fixture.registrar->answer(fixture.now, encode(EnrolAnswer{})));
 }
 
 }  // namespace registrar_test

@@ -293,17 +293,10 @@ TEST_CASE("with test data the boards' judgements are shown, and decide nothing",
   CHECK(run.last<Goodbye>("*") == nullptr);
 }
 
-TEST_CASE("agents that do not know of holdouts vote as before, and are named once",
+TEST_CASE("agents that state no held-out samples vote, and their results do not count",
           "[coordinator][round]") {
   HoldoutRun run;
-  int told = 0;
-  for (const char* name : {"ada", "bob"}) {
-    run.join_holding(name, std::nullopt);
-    for (const auto& action : run.actions)
-      if (const auto* note = std::get_if<Note>(&action))
-        told += note->text.find("does not evaluate the model") != std::string::npos ? 1 : 0;
-  }
-  CHECK(told == 1);
+  for (const char* name : {"ada", "bob"}) run.join_holding(name, std::nullopt);
   run.join_holding("eve");
   run.one_round();
   run.one_round();

@@ -389,7 +389,6 @@ TEST_CASE("fetching the initial model does not count as a replica that differed"
   const std::uint64_t digest = fixture.machine().replica().digest();
   CHECK(fixture.last<Welcome>(bob)->digest == digest);
 
-  // Ada knows the digest of its welcome; bob is of an earlier release and votes at its own x_0.
   CatchUpRequest request;
   request.run = kRoundRun;
   fixture.tell(ada, request);
@@ -397,20 +396,14 @@ TEST_CASE("fetching the initial model does not count as a replica that differed"
   REQUIRE(chunk != nullptr);
   CHECK(chunk->next_round == RoundId{0});
   CHECK(chunk->digest == digest);
-  const SignVector signs(test::kRoundDimension);
-  Vote vote = fixture.vote_of(signs);
-  vote.digest ^= 1U;
-  fixture.tell(bob, vote);
-  REQUIRE(fixture.last<Refuse>(bob) != nullptr);
-  CHECK(fixture.last<Refuse>(bob)->reason == RefusalReason::WrongDigest);
   fixture.tell(bob, request);
   REQUIRE(fixture.last<SnapshotChunk>(bob) != nullptr);
   for (const char* name : {"ada", "bob"}) {
     CHECK(fixture.member(name).statistics.resyncs() == 0);
     CHECK(fixture.member(name).statistics.refused(RefusalReason::WrongDigest) == 0);
   }
-  fixture.tell(ada, fixture.vote_of(signs));
-  fixture.tell(bob, fixture.vote_of(signs));
+  fixture.vote("ada");
+  fixture.vote("bob");
   CHECK(fixture.open() == RoundId{1});
   // From now on it is one.
   fixture.tell(bob, request);

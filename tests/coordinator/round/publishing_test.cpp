@@ -33,9 +33,7 @@ TEST_CASE("ready agents receive updates over their connections", "[coordinator][
   SECTION("and not after they were revoked") {
     fixture.step(AgentRevoked{"bob"});
     fixture.vote("ada");
-    fixture.pass(fixture.job().round.deadline_max);
-    if (fixture.last<Update>("*") != nullptr)
-      CHECK(peers_of_last_update(fixture) == std::vector<PeerId>{ada});
+    CHECK(peers_of_last_update(fixture) == std::vector<PeerId>{ada});
   }
 }
 

@@ -107,7 +107,7 @@ RawTensor raw(const std::string& name, float value) {
 }
 
 ExternalTensors with_state(UntrainedState state) {
-  return {.parameters = batch_norm(0, 1).parameters, .state = std::move(state)};
+  return {.parameters = batch_norm(0, 1).parameters, .buffers = {}, .state = std::move(state)};
 }
 
 RunState starting_with(UntrainedState untrained) {
