@@ -174,6 +174,27 @@ std::vector<BoardModelsAnswer> await_boards(const Asked& asked, const std::strin
   return {};
 }
 
+/// With what the boards have fetched of the model since the run's end.
+BoardTraffic latest_traffic(const Asked& asked, const RunResult& run) {
+  const auto coordinator = connect_to(asked);
+  if (!coordinator) return run.traffic;
+  const auto status = coordinator->ask(status_question(), read_status);
+  if (status && status->id == run.id) return status->traffic;
+  const auto runs = coordinator->ask(runs_question(run.id), read_runs);
+  return runs && !runs->empty() ? runs->front().traffic : run.traffic;
+}
+
+std::string result_json(const RunResult& run, bool is_good) {
+  const auto number = [](const std::optional<std::uint64_t>& bytes) {
+    return bytes ? std::to_string(*bytes) : "null";
+  };
+  return fmt::format(R"({{"id": "{}", "state": "{}", "good": {}, "bytes_up_per_agent": {}, )"
+                     R"("bytes_down_per_agent": {}}})"
+                     "\n",
+                     run.id, to_string(run.state), is_good, number(run.traffic.up),
+                     number(run.traffic.down));
+}
+
 std::string false_alarms_of(const RunResult& run) {
   return false_alarms_text(run.false_alarms, run.adapted.known(), run.is_of_faults);
 }
@@ -208,6 +229,7 @@ std::string finding_lines(const RunResult& run, std::span<const BoardModelsAnswe
 std::string closing_lines(const Asked& asked, const RunResult& run,
                           std::span<const BoardModelsAnswer> boards) {
   std::string text = finding_lines(run, boards);
+  if (run.traffic.known()) text += "its traffic was " + traffic_text(run.traffic) + "\n";
   for (const std::string& line : run.warnings) text += "warning: " + line + "\n";
   for (const std::string& line : run.slow_boards) text += line + "\n";
   const auto coordinator = connect_to(asked);
@@ -258,17 +280,17 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   Asked briefly = asked;
   briefly.timeout = std::min<Duration>(asked.timeout, kAnswerTimeout);
   const std::string id = std::to_string(number);
-  const auto ended = await_end(briefly, id);
+  auto ended = await_end(briefly, id);
   if (!ended) return answer_failed(ended.error());
   const ExitCode code = code_of(*ended);
   const bool is_good = code == ExitCode::Done && !ended->result.awaits_faults;
   // A board's decision brings its report of alarms, so the health is asked for afterwards.
   const std::vector<BoardModelsAnswer> boards = await_boards(briefly, id);
+  ended->result.traffic = latest_traffic(briefly, ended->result);
   const std::string offer =
       is_good ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
   const ExitCode shown = show_answer(
-      asked.json ? fmt::format("{{\"id\": \"{}\", \"state\": \"{}\", \"good\": {}}}\n", id,
-                               to_string(ended->result.state), is_good)
+      asked.json ? result_json(ended->result, is_good)
                  : fitted(fmt::format("run {} {}\n{}{}", id, ending_text(*ended, boards), offer,
                                       closing_lines(briefly, ended->result, boards)),
                           asked.layout()));

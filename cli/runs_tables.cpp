@@ -86,6 +86,10 @@ std::string state_text(const RunResult& run) {
   return run.state == RunStatus::Collecting ? "running" : to_string(run.state);
 }
 
+std::string traffic_cell(const RunResult& run) {
+  return run.traffic.known() ? human_bytes(static_cast<double>(run.traffic.total())) : "-";
+}
+
 std::string rounds_text(const RunResult& run) {
   return std::to_string(run.round) + (run.continued.empty() ? "" : " after run " + run.continued);
 }
@@ -146,6 +150,13 @@ std::string result_in_use_text(const RunResult& run) {
   return score_text(run.score, run.targets, measure_of(run));
 }
 
+std::string traffic_text(const BoardTraffic& traffic) {
+  if (!traffic.known()) return "";
+  const auto shown = [](std::uint64_t bytes) { return human_bytes(static_cast<double>(bytes)); };
+  return fmt::format("{} for each board ({} sent, {} received)", shown(traffic.total()),
+                     shown(*traffic.up), shown(*traffic.down));
+}
+
 std::string date_text(std::int64_t time) {
   if (time == 0) return "-";
   const auto when = static_cast<std::time_t>(time);
@@ -167,14 +178,16 @@ std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout
                    {"RESULT"},
                    {"TRIVIAL", shown_if(detail::shows_trivial(runs, layout))},
                    {"WORST BOARD", Shown::IfRoom},
+                   {"TRAFFIC", Shown::IfRoom},
                    {"MODEL", Shown::Detail}});
   std::string errors;
   for (const RunResult& run : runs) {
-    table.add(
-        {run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
-         detail::rounds_text(run), std::to_string(run.agents), detail::result_text(run, layout),
-         score_figure(detail::shown_trivial(run, layout), run.targets),
-         detail::worst_text(run, measure_in(layout, run)), detail::or_dash(detail::model_of(run))});
+    table.add({run.id, detail::or_dash(run.job), date_text(run.time), detail::state_text(run),
+               detail::rounds_text(run), std::to_string(run.agents),
+               detail::result_text(run, layout),
+               score_figure(detail::shown_trivial(run, layout), run.targets),
+               detail::worst_text(run, measure_in(layout, run)), detail::traffic_cell(run),
+               detail::or_dash(detail::model_of(run))});
     if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed || run.awaits_faults)
       errors += "run " + run.id + ": " + run.ended + "\n";
     errors += detail::verdict_line(run);
@@ -201,6 +214,7 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
   if (std::ranges::any_of(runs, [](const R& r) { return !r.continued.empty(); }))
     add("continues run", [](const R& r) { return detail::or_dash(r.continued); });
   add("training time", [](const R& r) { return human_time(r.training_s); });
+  add("traffic of a board", detail::traffic_cell);
   add("voting rule", [](const R& r) { return detail::or_dash(r.rule); });
   add("result", [&layout](const R& r) { return detail::result_text(r, layout); });
   if (detail::shows_trivial(runs, layout))

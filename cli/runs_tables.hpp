@@ -9,6 +9,9 @@
 
 namespace signet {
 
+/// "" if it is not known.
+std::string traffic_text(const BoardTraffic& traffic);
+
 /// Local date and time of seconds since 1970; "-" for 0.
 std::string date_text(std::int64_t time);
 

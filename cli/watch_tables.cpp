@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/runs_tables.hpp"
 #include "cli/wrapping.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
@@ -286,6 +287,7 @@ std::string status_table(const StatusAnswer& s, const TextLayout& layout,
   add_progress(s, layout, table);
   if (is_brief && !has_result) add_result_summary(with_figures({}, s, {}), table);
   table.add_lines(result_details(s), Shown::Detail);
+  if (!is_open(s.state)) add_unless_empty("traffic", traffic_text(s.traffic), table);
   return table.text(layout);
 }
 

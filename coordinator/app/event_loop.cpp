@@ -15,6 +15,13 @@
 
 namespace signet {
 
+namespace {
+
+// A board may put off its decision for hours, and heartbeats are no part of the run.
+constexpr Duration kDownloadMax = std::chrono::minutes(10);
+
+}  // namespace
+
 EventLoop::EventLoop(Service& service, RunSource& source, const StopSignals& signals)
     : service_(service),
       source_(source),
@@ -38,6 +45,7 @@ Status EventLoop::run(std::unique_ptr<LongStart> start) {
   if (code_ == ExitCode::Done) manager_.ready();
   guard_.begin();
   while (ports_ && (life_.task() || (signals_.received() == 0 && source_.idle()))) turn();
+  end_download();
   return ports_;
 }
 
@@ -52,6 +60,7 @@ void EventLoop::turn() {
   look_at_connections(now);
   life_.tick(now);
   advance();
+  follow_download(now);
   if (!training_ || training_->due() != Instant::min()) {
     service_.operators().answer_question(training_ ? static_cast<RunView&>(*training_) : view_);
     advance();
@@ -140,8 +149,26 @@ void EventLoop::end_training() {
                     (how == StoredEnding::How::Done || how == StoredEnding::How::Failed);
   if (training_->summary()) code_ = report_end(*run_, *training_, service_.transport().traffic());
   counted_run_ = to_hex(run_->machine->status(Instant{}).run.value);
+  if (over && how == StoredEnding::How::Done && training_->rounds_since_start() > 0)
+    download_ = {life_.task()->number, training_->traffic_count(), steady_now() + kDownloadMax};
   life_.ended(over, training_->problem());
   advance();
+}
+
+void EventLoop::follow_download(Instant now) {
+  if (!download_ || life_.task()) return;
+  auto undecided = service_.models().undecided_board(download_->undecided, now);
+  if (!undecided || now >= download_->until) return end_download();
+  download_->undecided = *std::move(undecided);
+}
+
+void EventLoop::end_download() {
+  const auto download = std::exchange(download_, std::nullopt);
+  if (!download) return;
+  const BoardTraffic traffic = download->count.of_board(service_.transport().traffic());
+  if (auto saved = source_.save_traffic(download->number, traffic); !saved)
+    log_warning("the saved traffic of the run lacks the download of its model: {}",
+                saved.error().message);
 }
 
 void EventLoop::guard_memory(Instant now) {
@@ -185,6 +212,7 @@ void EventLoop::complete_status(StatusAnswer& status) const {
     const Traffic traffic = service_.transport().traffic();
     status.bytes_up = traffic.received;
     status.bytes_down = traffic.sent;
+    if (download_) status.traffic = download_->count.of_board(traffic);
   }
   service_.operators().add_fleet(status, steady_now());
 }
@@ -209,7 +237,14 @@ void EventLoop::reconnect_agents(std::size_t dimension) {
   ports_ = service_.transport().reconnect_agents(frame_max(dimension));
 }
 
+void EventLoop::perform(const OpenRun& action) {
+  end_download();
+  was_sized_ = false;
+  source_.open(action);
+}
+
 void EventLoop::perform(const BeginSizing& /*action*/) {
+  was_sized_ = true;
   const std::set<std::string>& names = life_.sizing()->awaited().names();
   log_info(
       "job '{}' needs the boards' data to set the model's input and output sizes; waiting for {}{}",
@@ -242,6 +277,7 @@ void EventLoop::perform(const BeginTraining& action) {
     for (const auto& [name, member] : run_->machine->roster().members())
       if (!fleet->names().contains(name)) wait.revoked.insert(name);
   run_->machine->await_boards(std::move(wait), steady_now());
+  const Traffic sizing = was_sized_ ? service_.transport().traffic() : Traffic();
   if (action.reconnects) reconnect_agents(run_->network->dimension());
   if (!ports_) return;
   source_.training_begins();
@@ -251,7 +287,7 @@ void EventLoop::perform(const BeginTraining& action) {
     return life_.ended(false, training.error().message);
   }
   training_ = *std::move(training);
-  training_->begin();
+  training_->begin(sizing);
   guard_.begin();
 }
 

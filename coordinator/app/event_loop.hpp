@@ -32,6 +32,8 @@ class RunSource {
   virtual Status offer(std::uint64_t number) = 0;
   virtual void save_unfinished(const std::vector<std::uint64_t>& numbers) = 0;
   virtual void closed(const RunClosed& action) = 0;
+  /// Replaces the saved traffic of a closed run, after the boards have fetched its model.
+  virtual Status save_traffic(std::uint64_t number, const BoardTraffic& traffic) = 0;
   /// See Operators::Handlers.
   virtual std::optional<std::string> obey(const RunOrder& order) = 0;
   /// Called in each turn without a run. Returns false to end the loop.
@@ -61,12 +63,22 @@ class EventLoop {
   void opened(std::uint64_t number, Run& run);
 
  private:
+  /// A run that is done, and whose traffic still grows by the download of its model.
+  struct Download {
+    std::uint64_t number = 0;
+    TrafficCount count;
+    Instant until;
+    std::string undecided = {};  ///< the boards before this name have answered the offer
+  };
+
   void turn();
   void wait();
   void look_at_signals();
   void look_at_connections(Instant now);
   void train_new_model();
   void end_training();
+  void follow_download(Instant now);
+  void end_download();
   void guard_memory(Instant now);
   void show_page(Instant now);
   void report_status(Instant now);
@@ -76,7 +88,7 @@ class EventLoop {
   void advance();
   void perform(const SendTo& action) { port_.send(action); }
   void perform(const Note& note);
-  void perform(const OpenRun& action) { source_.open(action); }
+  void perform(const OpenRun& action);
   void perform(const BeginSizing& action);
   void perform(const CompleteRun& action);
   void perform(const BeginTraining& action);
@@ -100,6 +112,8 @@ class EventLoop {
   Lifecycle::Phase shown_phase_ = Lifecycle::Phase::Idle;  // on the page
   Instant looked_at_{};                                    // for closed connections
   std::string counted_run_;  // StatusAnswer::run of the finished run that the traffic belongs to
+  std::optional<Download> download_;
+  bool was_sized_ = false;  // the open run has asked the boards for its sizes
   bool working_ = false;
   MemoryGuard guard_;
   SleepGuard sleep_;

@@ -64,6 +64,10 @@ class SingleRun final : public RunSource {
   void save_unfinished(const std::vector<std::uint64_t>& /*numbers*/) override {}
   void closed(const RunClosed& /*action*/) override { loop_.life().shut_down(); }
 
+  Status save_traffic(std::uint64_t /*number*/, const BoardTraffic& traffic) override {
+    return signet::save_traffic(state_path(run_.config, run_.job), traffic);
+  }
+
   std::optional<std::string> obey(const RunOrder& order) override {
     if (!std::holds_alternative<StopRun>(order))
       return order_failed({ErrorKind::Denied,

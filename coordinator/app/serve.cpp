@@ -60,6 +60,7 @@ class Server final : public RunSource {
   }
   void save_unfinished(const std::vector<std::uint64_t>& numbers) override;
   void closed(const RunClosed& action) override;
+  Status save_traffic(std::uint64_t number, const BoardTraffic& traffic) override;
   std::optional<std::string> obey(const RunOrder& order) override;
   bool idle() override;
 
@@ -247,6 +248,15 @@ void Server::closed(const RunClosed& action) {
   runs_.show_saved(action.number, !action.problem.empty());
   reserved_.reset();
   runs_.delete_old_runs();
+}
+
+Status Server::save_traffic(std::uint64_t number, const BoardTraffic& traffic) {
+  const std::string state_file = folders_.state_file(number);
+  if (state_file.empty()) return {};  // The run was deleted.
+  const auto reserved = runs_.reserve(number);
+  Status saved = signet::save_traffic(state_file, traffic);
+  if (saved) runs_.refresh(number);
+  return saved;
 }
 
 // --- orders ---------------------------------------------------------------------------------

@@ -29,6 +29,7 @@ struct RunFigures {
   std::vector<ColumnDifference> differences = {};
   ModelOutcome model_outcome = {};
   std::string offered_model = {};
+  BoardTraffic traffic = {};
 };
 
 /// Limit of the agents in an answer, so that it does not delay training.

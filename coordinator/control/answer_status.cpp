@@ -232,6 +232,7 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.refused = refused_by_reason(status.refused, figures.unframed);
   answer.bytes_up = figures.bytes_up;
   answer.bytes_down = figures.bytes_down;
+  answer.traffic = figures.traffic;
   answer.training_s = status.elapsed_s;
   answer.uptime_s = seconds(figures.uptime);
   answer.ended = status.why_ended;

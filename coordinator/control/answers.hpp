@@ -64,6 +64,15 @@ struct JobHealth {
   std::int64_t overdue_after_s = 0;  ///< see JobSchedule
 };
 
+/// The bytes that a run has cost one board: the mean of its boards, with the download of its model,
+/// and without the headers of TCP/IP. None if the run has no round, or is of an earlier release.
+struct BoardTraffic {
+  std::optional<std::uint64_t> up = {}, down = {};  ///< sent and received by the board
+
+  bool known() const { return up && down; }
+  std::uint64_t total() const { return up.value_or(0) + down.value_or(0); }
+};
+
 /// State of the run.
 struct StatusAnswer {
   std::string job;
@@ -91,9 +100,10 @@ struct StatusAnswer {
   /// Number of refused messages by reason.
   std::map<std::string, std::uint64_t> refused;
   std::uint64_t bytes_up = 0, bytes_down = 0;  ///< all agents, since the start
-  double training_s = 0;                       ///< training time over all restarts
-  double uptime_s = 0;                         ///< of the coordinator
-  std::string ended;                           ///< reason; "" while the run continues
+  BoardTraffic traffic = {};
+  double training_s = 0;   ///< training time over all restarts
+  double uptime_s = 0;     ///< of the coordinator
+  std::string ended;       ///< reason; "" while the run continues
   RunStatus outcome = {};  ///< in the state Ended, the next state once it is known
   std::string model;       ///< path of the exported model; "" if there is none
   /// Last evaluation of the model by boards, on the samples that they hold out:

@@ -29,6 +29,12 @@ void each_adapted_field(Answer& a, Visit&& visit) {
   visit.later("adapted_mean_error", a.adapted.mean_error);
 }
 
+template <typename Counts, typename Visit>
+void each_traffic_field(Counts& traffic, Visit&& visit) {
+  visit.later("bytes_up_per_agent", traffic.up);
+  visit.later("bytes_down_per_agent", traffic.down);
+}
+
 template <typename Answer, typename Visit>
 void each_status_field(Answer& a, Visit&& visit) {
   visit("job", a.job);
@@ -95,6 +101,7 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("model_outcome", a.model_outcome);
   visit.later("offered_model", a.offered_model);
   visit.later("retired_jobs", a.retired_jobs);
+  each_traffic_field(a.traffic, visit);
 }
 
 template <typename Answer, typename Visit>

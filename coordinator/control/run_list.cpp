@@ -52,6 +52,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("awaits_faults", r.awaits_faults);
   each_finding_field(r, visit);
   each_adapted_field(r, visit);
+  each_traffic_field(r.traffic, visit);
   if (!details) return;
   visit.later("boards", r.boards);
   visit.later("classes", r.classes);
@@ -125,6 +126,7 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
 void add_saved(const SavedResults& saved, StatusAnswer& status) {
   const StatusAnswer& earlier = saved.status;
   if (status.rule.empty()) status.rule = earlier.rule;
+  if (!status.traffic.known()) status.traffic = earlier.traffic;
   if (status.slow_boards.empty() && status.round == earlier.round)
     status.slow_boards = earlier.slow_boards;
   if (status.differences.empty()) status.differences = earlier.differences;
@@ -185,6 +187,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   run.rounds = status.rounds;
   run.training_s = status.training_s;
   run.rule = status.rule;
+  run.traffic = status.traffic;
   run.score = status.quality.score;
   run.trivial = status.quality.trivial;
   run.targets = status.quality.targets;

@@ -64,6 +64,7 @@ struct RunResult {
   bool awaits_faults = false;  ///< it has not trained, because no board has marked a fault yet
   bool failed_without_faults = false;  ///< its marks are removed or unusable; this is not sent
   bool is_of_faults = false;           ///< see Quality
+  BoardTraffic traffic = {};
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};

@@ -227,6 +227,17 @@ bool ModelServer::disk_is_full() const {
          room_for(folder_ + "/" + kDeploymentsFile).value_or(kRoomMin) < kRoomMin;
 }
 
+std::optional<std::string> ModelServer::undecided_board(const std::string& first,
+                                                        Instant now) const {
+  const Connections::ByName& boards = connections_.by_name();
+  for (auto at = boards.lower_bound(first); at != boards.end(); ++at) {
+    if (at->second.peer.empty() || !at->second.is_connected(now)) continue;
+    const std::vector<ModelAnswer> models = answer_models(deployments_, at->first).models;
+    if (std::ranges::count(models, ModelState::Pending, &ModelAnswer::state) > 0) return at->first;
+  }
+  return std::nullopt;
+}
+
 ModelsAnswer ModelServer::answer(std::string_view after, std::size_t count_max, Instant now) const {
   using namespace model_server_detail;
   ModelsAnswer answer;

@@ -60,6 +60,8 @@ class ModelServer {
   /// True if the folder has no room for even a small run.
   bool disk_is_full() const;
   bool boards_fetch(Instant now) const { return server_.boards_fetch(now); }
+  /// The first connected board, from the name `first` on, that has not answered all its offers.
+  std::optional<std::string> undecided_board(const std::string& first, Instant now) const;
   /// The boards after a name, `count_max` at most.
   ModelsAnswer answer(std::string_view after, std::size_t count_max, Instant now) const;
 

@@ -22,7 +22,8 @@ Training::Training(const Job& job, Parts parts, RunResults::Saved saved)
                std::move(saved), steady_now()),
       worker_(parts_.waker) {}
 
-void Training::begin() {
+void Training::begin(const Traffic& sizing) {
+  sizing_traffic_ = sizing;
   expect_model_of(parts_.machine.replica().dimension());
   if (saved(restore_board_results())) advance_results();
   first_round_ = last_round_ = steady_now();

@@ -10,6 +10,7 @@
 
 #include "coordinator/console/progress.hpp"
 #include "coordinator/daemon/operators.hpp"
+#include "coordinator/daemon/traffic_count.hpp"
 #include "coordinator/model/evaluator.hpp"
 #include "coordinator/page/page_feed.hpp"
 #include "coordinator/results/model_file.hpp"
@@ -50,7 +51,8 @@ class Training final : public RunView {
   Training(const Job& job, Parts parts, RunResults::Saved saved);
 
   // The loop calls begin() once, and the others in this order in each turn:
-  void begin();
+  /// `sizing` is the run's traffic that the transport no longer counts.
+  void begin(const Traffic& sizing);
   /// The time of the next turn; Instant::min() while a round is being published and completed,
   /// which has priority over all other work.
   Instant due() const { return is_active() ? parts_.machine.deadline() : kNever; }
@@ -83,6 +85,7 @@ class Training final : public RunView {
   std::optional<double> closing_seconds() const;
   /// Mean number of live agents, over rounds_since_start(); nullopt without rounds.
   std::optional<double> mean_agents() const;
+  TrafficCount traffic_count() const { return {saved_traffic_, sizing_traffic_, mean_agents()}; }
 
   StatusAnswer status(Instant now) const override;
   AgentsAnswer agents(std::string_view after, Instant now) const override;
@@ -121,6 +124,8 @@ class Training final : public RunView {
   std::vector<StoredAgent> unsaved_agents_;
   std::vector<ColumnDifference> differences_;
   SavedResults saved_results_;  // as in the state file
+  BoardTraffic saved_traffic_;  // as the state file had it at the beginning
+  Traffic sizing_traffic_;
   bool results_changed_ = false, carries_ = false;
   Instant next_results_ = Instant::min();  // earliest time to save them again
   bool untidy_ = false;                    // the store has changed since its last tidy()

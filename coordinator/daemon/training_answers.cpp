@@ -37,7 +37,8 @@ RunFigures Training::figures(Instant now) const {
           .tested = results_.tested_classes(),
           .differences = differences_,
           .model_outcome = results_.outcome(),
-          .offered_model = results_.offered_model()};
+          .offered_model = results_.offered_model(),
+          .traffic = traffic_count().of_board(traffic)};
 }
 
 StatusAnswer Training::status(Instant now) const {
@@ -78,6 +79,7 @@ Status Training::restore_board_results() {
   auto results = saved_results(parts_.store);
   if (!results) return results.error();
   saved_results_ = std::move(*results);
+  saved_traffic_ = saved_results_.status.traffic;
   if (parts_.page != nullptr) parts_.page->remember(saved_results_);
   return {};
 }

@@ -113,6 +113,15 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   return run;
 }
 
+Status save_traffic(const std::string& state_file, const BoardTraffic& traffic) {
+  if (!exists(state_file)) return {};  // Opening would create the file of a deleted run.
+  const auto store = open_unless_running(state_file);
+  auto results = store ? saved_results(**store) : store.error();
+  if (!results) return results.error();
+  results->status.traffic = traffic;
+  return (*store)->save_blob(Blob::Results, pack_results(*results));
+}
+
 std::int64_t last_change(const std::string& path) {
   struct stat about = {};
   return ::stat(path.c_str(), &about) == 0 ? about.st_mtime : 0;

@@ -36,6 +36,9 @@ struct SavedRun {
 /// open_saved_run().
 Result<SavedRun> read_saved_run(const std::string& state_file);
 
+/// Replaces the traffic in a run's saved results. Fails like open_unless_running() and the store.
+Status save_traffic(const std::string& state_file, const BoardTraffic& traffic);
+
 /// Time of the last change of a file, in seconds since 1970; 0 if there is none.
 std::int64_t last_change(const std::string& path);
 

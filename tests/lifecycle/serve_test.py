@@ -24,6 +24,7 @@ JOB = Job("softmax_cross_entropy", "holdout", window=0, gathers=True, local=Fals
 BOARDS = [BoardPlan(name, "service", keep=0, reads="file", swaps_columns=False, pauses=False)
           for name in ("attic", "cellar")]
 CONFIGURATION, DATA, REFUSED = 3, 4, 7
+UP, DOWN = "bytes_up_per_agent", "bytes_down_per_agent"
 
 
 def without_sizes(job: Job) -> str:
@@ -46,6 +47,12 @@ class Serve(unittest.TestCase):
 
     def states(self) -> dict[str, str]:
         return {agent["name"]: agent["state"] for agent in self.served.ask("agents")["agents"]}
+
+    def await_decisions(self) -> None:
+        def states() -> set[str]:
+            return {model["state"] for board in self.served.ask("models")["boards"] for model in board["models"]}
+
+        wait_for("the boards' decisions", lambda: "pending" not in states(), 0.1)
 
     def test_boards_wait_without_a_job(self) -> None:
         self.served.await_idle("idle")
@@ -77,7 +84,7 @@ class Serve(unittest.TestCase):
         self.served.refuses(REFUSED, other, "start", "job.toml", "--data", "other.csv")
         self.served.refuses(REFUSED, "set --rounds to more than 6", "resume")
         self.served.refuses(REFUSED, "has done 6 rounds", "resume", "--rounds", "6")
-        ageing = {"uptime_s": 0, "jobs": [], "bytes_up": 0, "bytes_down": 0}
+        ageing = {"uptime_s": 0, "jobs": [], "bytes_up": 0, "bytes_down": 0, UP: 0, DOWN: 0}
         self.assertEqual({**self.served.ask("status"), **ageing}, {**before, **ageing})
         self.assertEqual(self.numbers(), ["1"])
 
@@ -106,6 +113,7 @@ class Serve(unittest.TestCase):
         first = self.served.await_idle("done")
         self.served.start(replace(JOB, rate=0.01), "--rounds", "9")
         self.served.await_status("the end", id="2", state="done")
+        self.await_decisions()
         listed = self.served.ask("runs", "1", "2")
         one, two = listed["runs"]
         self.assertEqual((one["round"], two["round"], one["accuracy"]), (12, 9, first["holdout_accuracy"]))
