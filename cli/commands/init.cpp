@@ -136,8 +136,9 @@ void add_init_command(CommandLine& line) {
   command.repeated("--ignore", into.ignored, "COLUMN", "Ignore this column; may be repeated");
   command.option("--group", into.group, "COLUMN",
                  "Split the rows into one time series per value of this column");
-  command.option("--window", options->window, "ROWS",
-                 "Number of consecutive rows that form one sample; useful for vibration data");
+  command.option(
+      "--window", options->window, "ROWS",
+      "Number of consecutive rows that form one sample; useful for motions and vibrations");
   command.option("--interval", options->interval, "TIME",
                  "Combine the readings in each interval of this length into one row");
   command.repeated("--sensor-column", into.sensor_columns, "COLUMN",
@@ -153,6 +154,8 @@ void add_init_command(CommandLine& line) {
   command.flag("--boards", into.boards,
                "Treat each file or subfolder in DATA as the data of one board");
   command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");
+  command.flag("--metered", into.metered,
+               "Write a job whose runs need few bytes, for boards on a metered or slow link");
   command.option("--agents", options->agents, "N", "Number of boards (sets round.agents)");
   command.option("--name", into.name, "NAME",
                  "Name of the job; also used to name its model files and services");

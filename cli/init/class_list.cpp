@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 
@@ -36,6 +38,17 @@ bool list_classes(std::span<const DataSizes> boards, JobDraft& draft, Findings& 
           "case-insensitive; add any classes that only other boards have"};
   findings.warnings.insert(findings.warnings.end(), merged.begin(), merged.end());
   return true;
+}
+
+std::string classes_line(const std::set<std::string>& classes) {
+  constexpr std::size_t kShown = 40;
+  std::vector<std::string> names(classes.begin(), classes.end());
+  sort_classes(names);
+  std::string text = fmt::format("all rows together have {} {}", names.size(),
+                                 names.size() == 1 ? "class" : "classes");
+  for (std::size_t i = 0; i < std::min(names.size(), kShown); ++i)
+    text += (i == 0 ? ": " : ", ") + quoted_text(names[i]);
+  return names.size() > kShown ? text + ", ..." : text;
 }
 
 void warn_of_spellings(const std::set<std::string>& classes, Findings& findings) {

@@ -16,4 +16,7 @@ bool list_classes(std::span<const DataSizes> boards, JobDraft& draft, Findings& 
 /// For a job with periods, which gathers its classes as they are spelled.
 void warn_of_spellings(const std::set<std::string>& classes, Findings& findings);
 
+/// The line of the report with the `classes` of all rows.
+std::string classes_line(const std::set<std::string>& classes);
+
 }  // namespace signet

@@ -391,12 +391,12 @@ class Chooser {
 };
 
 std::string contents_of(const SurveyedColumn& column, bool counts_missing) {
-  constexpr std::size_t kShown = 4;
   const std::vector<double> values = column.sorted_values();
   if (values.empty()) return "";
   std::vector<std::string> words;
   for (const auto& [word, rows] : column.words)
-    if (words.size() <= kShown) words.push_back(words.size() < kShown ? quoted_text(word) : "...");
+    if (words.size() <= kWordsShown)
+      words.push_back(words.size() < kWordsShown ? quoted_text(word) : "...");
   const std::string& unit = column.content.unit;
   const std::string text = column.has_numbers()
                                ? fmt::format("{:g} to {:g}{}{}", values.front(), values.back(),
@@ -410,6 +410,8 @@ std::string details_of(const TableSurvey& survey, const ColumnUses& uses, std::s
   const std::int64_t interval = rounded_interval_ms(uses.times.interval_ms);
   if (uses.uses[i] == ColumnUse::Time)
     return interval > 0 ? "usually " + time_span_text(interval) + " between rows" : "";
+  // Later rows may have further classes, so the trial of the job lists them.
+  if (uses.uses[i] == ColumnUse::Label && !survey.is_whole) return "";
   // The trial counts the missing values of states, which the survey holds for ever.
   std::string contents = contents_of(survey.columns[i], !survey.has_states);
   if (std::ranges::count(uses.known, i) > 0) return contents + "; known in advance";

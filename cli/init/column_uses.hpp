@@ -32,6 +32,9 @@ struct ColumnUses {
 /// command names a column that the table lacks, or that does not suit its use.
 Result<ColumnUses> choose_uses(const InitCommand& command, const TableSurvey& survey);
 
+/// Of a column with more words, describe_uses() shows only so many.
+inline constexpr std::size_t kWordsShown = 4;
+
 /// A line for each column, with its use and contents.
 std::vector<std::string> describe_uses(const TableSurvey& survey, const ColumnUses& uses);
 

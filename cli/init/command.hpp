@@ -31,6 +31,7 @@ struct InitCommand {
   std::size_t agents = 0;        ///< 0: the number of boards in the data, or the default of jobs
   std::int64_t interval_ms = 0;  ///< 0: as the data need
   bool boards = false;           ///< `data` has a file or folder for each board
+  bool metered = false;          ///< a run must cost few bytes
   bool has_slow_rows = false;    ///< see Findings
   std::optional<std::set<std::string>> trained_files;  ///< see Findings
 

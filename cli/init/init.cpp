@@ -18,6 +18,7 @@
 #include "cli/init/fault_job.hpp"
 #include "cli/init/known_rules.hpp"
 #include "cli/init/media_job.hpp"
+#include "cli/init/run_cost.hpp"
 #include "cli/init/split_sensors.hpp"
 #include "cli/init/stretch_choice.hpp"
 #include "cli/init/table_job.hpp"
@@ -359,6 +360,7 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
     own->has_unused_marks = !unused_marks(job->data, path, *own, files).empty();
     sizes.push_back(*std::move(own));
   }
+  if (std::exchange(draft.reports_classes, false)) findings.lines.push_back(classes_line(classes));
   // A list would keep the job from learning the next new fault.
   if (takes_labels_from_periods(job->data)) {
     warn_of_spellings(classes, findings);
@@ -394,6 +396,8 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
     if (auto checked = check_tables(paths, *sized, files, findings); !checked) return checked;
   findings.lines.push_back("with these data, the network has " +
                            counted(network->dimension(), "parameter"));
+  for (std::string& line : run_cost_lines(*sized, network->trained_count(), draft.is_metered))
+    findings.lines.push_back(std::move(line));
   return {};
 }
 
@@ -452,6 +456,7 @@ ExitCode run_init(const InitCommand& given) {
   const std::size_t agents = command.agents == 0 && boards > 1 ? boards : command.agents;
   draft->samples /= boards;
   draft->given_name = command.name;
+  draft->is_metered = command.metered;
   if (boards > 1)
     findings.lines.insert(findings.lines.begin(),
                           printable(command.data) + " has the data of " + counted(boards, "board"));

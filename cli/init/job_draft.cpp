@@ -74,6 +74,29 @@ const char* retrain_share(const JobDraft& draft) {
              : "0.5  # later runs accept half of the job's boards";
 }
 
+std::string rounds_lines(const JobDraft& draft) {
+  if (!draft.is_metered)
+    return fmt::format(
+        "stop.rounds = {}\nstop.early = \"yes\"  # end sooner if more rounds gain nothing\n",
+        draft.rounds);
+  const bool has_targets =
+      draft.loss == LossKind::MeanSquaredError || draft.loss == LossKind::MeanAbsoluteError;
+  return fmt::format(
+      "round.heartbeat_s = 10  # a board that waits for others sends few messages\n"
+      "round.silence_s = 60  # a board is lost after six missed heartbeats\n"
+      "vote.feedback = \"rotated\"  # needs few rounds, but boards that you trust\n"
+      "stop.rounds = {}  # the traffic grows with this number\n{}",
+      std::min(draft.metered_rounds, draft.rounds / 5),
+      has_targets ? "evaluate.every = 5  # rounds; an early model may be the best\n" : "");
+}
+
+std::vector<DraftKey> training_keys(const JobDraft& draft) {
+  std::vector<DraftKey> keys = draft.training;
+  if (draft.is_metered)
+    keys.push_back({"local_steps", "25", "the batches that a board trains on for each vote"});
+  return keys;
+}
+
 }  // namespace job_draft_detail
 
 std::string job_text(const JobDraft& draft, std::size_t agents) {
@@ -81,14 +104,13 @@ std::string job_text(const JobDraft& draft, std::size_t agents) {
   return fmt::format(
              "# `signet-coordinator sample-job` explains all keys.\nname = \"{}\"\nround.agents = "
              "{}  # number of boards that the first run waits for\nround.retrain_share = {}"
-             "\nstop.rounds = {}\nstop.early = \"yes\"  "
-             "# end sooner if more rounds gain nothing\nevaluate.holdout = {} "
+             "\n{}evaluate.holdout = {} "
              " # fraction of each board's samples held out for evaluation\n",
              draft.given_name.value_or(name_of(draft)), agents > 0 ? agents : RoundSpec().agents,
-             retrain_share(draft), draft.rounds,
+             retrain_share(draft), rounds_lines(draft),
              draft.samples < kFewSamples && !draft.has_few_recordings ? "0.2" : "0.1") +
          table_text("data", draft.data) + table_text("model", model_keys(draft)) +
-         table_text("training", draft.training);
+         table_text("training", training_keys(draft));
 }
 
 std::string toml_list(std::span<const std::string> texts) {

@@ -34,8 +34,11 @@ struct JobDraft {
   std::optional<std::string> given_name = {};  ///< a valid name that replaces `name`
   std::string horizon = {};                    ///< the steps of a forecast, which end its name
   bool is_log = false;  ///< a classifier or regression of dated rows, which may get data.stretch
-  bool needs_normal_class = false;  ///< the trial of the job must still find it
-  bool has_few_recordings = false;  ///< even a fifth of them would hardly give a result
+  bool needs_normal_class = false;    ///< the trial of the job must still find it
+  bool has_few_recordings = false;    ///< even a fifth of them would hardly give a result
+  bool is_metered = false;            ///< its runs are short, and have rotated votes
+  std::uint64_t metered_rounds = 60;  ///< but at most a fifth of `rounds`
+  bool reports_classes = false;       ///< the report must still list the classes of all rows
 };
 
 /// The report of `signet init`, as printable lines.

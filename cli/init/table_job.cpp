@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/init/column_uses.hpp"
+#include "cli/init/fast_logs.hpp"
 #include "cli/init/fault_job.hpp"
 #include "cli/init/giveaways.hpp"
 #include "cli/init/long_tables.hpp"
@@ -139,6 +140,9 @@ class TableDrafter {
       draft_.needs_normal_class = command_.faults;
       draft_.name = command_.label ? names(ColumnUse::Label).front() : "classes";
       if (command_.label) add("label", config::toml_text(draft_.name));
+      for (const std::size_t label : uses_.with(ColumnUse::Label))
+        draft_.reports_classes =
+            !survey_.is_whole || survey_.columns[label].words.size() > kWordsShown;
       if (!command_.label)
         add("label_from", command_.label_from == LabelSource::File ? R"("file")" : R"("folder")");
       add("classes", R"("gather")", "collect the classes from all boards");
@@ -207,7 +211,11 @@ class TableDrafter {
     draft_.has_few_recordings =
         has_whole_recordings() && survey_.rows_per_board() < 75 * recording_rows_;
     if (rows == 0) return;
-    add("window", "{ rows = " + std::to_string(rows) + ", step = 1 }", "the rows of one sample");
+    const std::size_t step =
+        has_statistics() && !has_whole_recordings() ? prediction_step(rows, times_) : 1;
+    add("window", "{ rows = " + std::to_string(rows) + ", step = " + std::to_string(step) + " }",
+        step > 1 ? "the rows of one sample, and between two predictions"
+                 : "the rows of one sample");
     if (command_.forecasts())
       add("derive", R"("changes")", "predict the change from the last value");
     if (command_.forecasts())
@@ -385,6 +393,8 @@ Result<JobDraft> draft_table_job(const InitCommand& command, std::span<const Sou
       rows > 1 && command.window == 0 && command.label_from != LabelSource::Column)
     findings.lines.push_back("each row is a sample; to classify whole recordings, add --window " +
                              std::to_string(rows));
+  else if (std::string advice = window_advice(command, *survey, *uses); !advice.empty())
+    findings.lines.push_back(std::move(advice));
   findings.has_slow_rows = command.needs_order() && uses->times.changes_pace;
   TableDrafter drafter(command, *survey, *uses);
   // A fault often shows in a single sensor.

@@ -117,6 +117,15 @@ void measure_interval(const RowTimes& times, const SurveyedColumn* group, TableT
   found.span_ms = found.interval_ms * static_cast<std::int64_t>(different.size());
 }
 
+std::optional<double> rows_per_s(const RowTimes& times, const SurveyedColumn* series) {
+  const std::vector<std::int64_t> steps = steps_of(times, series);
+  const auto later = std::ranges::upper_bound(steps, 0);
+  const auto ticks = steps.end() - later;
+  if (ticks == 0) return std::nullopt;
+  return 1000.0 / static_cast<double>(later[ticks / 2]) * static_cast<double>(steps.size()) /
+         static_cast<double>(ticks);
+}
+
 void count_ticks(const RowTimes& times, TableTimes& found) {
   std::optional<std::int64_t> first;
   for (const auto& time : times) {
@@ -189,6 +198,8 @@ TableTimes find_times(const TableSurvey& survey, const std::vector<bool>& ignore
   if (!group && survey.table.interval_ms == 0) find_series(survey, times, ignored, answer, found);
   if (needs_series) found.group = found.series;
   measure_interval(times, found.group ? &survey.columns[*found.group] : nullptr, found);
+  const auto series = found.group ? found.group : found.series;
+  found.rows_per_s = rows_per_s(times, series ? &survey.columns[*series] : nullptr);
   if (found.has_days && found.interval_ms > 0) count_ticks(times, found);
   return found;
 }

@@ -24,6 +24,8 @@ struct TableTimes {
   std::int64_t regular_interval_ms = 0;  ///< see regular_interval_ms()
   bool changes_pace = false;             ///< only the first rows have a regular interval
   std::int64_t span_ms = 0;              ///< the number of different times, times the interval
+  /// The usual pace of a series, also if its clock is too coarse to tell its rows apart.
+  std::optional<double> rows_per_s;
   /// For each row, its time as a number of intervals; empty without dates or an interval.
   std::vector<std::optional<std::int64_t>> ticks;
   std::vector<std::size_t> order;  ///< the rows by their ticks; empty without these

@@ -1,0 +1,123 @@
+"""`signet init` for boards that pay for their bytes: short runs, and few predictions from fast logs."""
+
+import math
+import random
+import re
+import tomllib
+from collections.abc import Callable, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from workbench import Workbench, main
+
+HERTZ = {"walk": 1.8, "jog": 3.0, "stairs": 1.0}
+
+
+def iso(seconds: float) -> str:
+    return (datetime(2026, 3, 1) + timedelta(seconds=seconds)).isoformat(timespec="milliseconds")
+
+
+class InitCase(Workbench):
+    def init(self, *arguments: str) -> dict[str, Any]:
+        done = self.signet("init", *arguments)
+        self.text, self.log = done.stdout, done.stderr
+        self.write("job.toml", self.text)
+        return tomllib.loads(self.text)
+
+
+class Metered(InitCase):
+    def setUp(self) -> None:
+        super().setUp()
+        for path, seed in ("boards/a.csv", 1), ("boards/b.csv", 2), ("boards/c.csv", 3), ("test.csv", 4):
+            draw = random.Random(seed)
+            points = [(draw.gauss(0, 1), draw.gauss(0, 1)) for _ in range(1500)]
+            self.write_table(path, ["time", "u", "v", "power", "state"], [
+                (iso(3600 * i), round(u, 3), round(v, 3), round(u * v + draw.gauss(0, 0.3), 3),
+                 "worn" if u * u + v * v + draw.gauss(0, 0.3) > 2.5 else "good") for i, (u, v) in enumerate(points)])
+
+    def kilobytes(self) -> float:
+        number, unit = re.findall(r"will cost each board about (\S+) (kB|MB)", self.log)[0]
+        return float(number) * {"kB": 1, "MB": 1000}[unit]
+
+    def test_each_task_gets_a_short_rotated_job_and_is_otherwise_the_same(self) -> None:
+        for task in ("--label state", "--faults --label state", "--target power", "--forecast power --ahead 2h",
+                     "--anomalies"):
+            with self.subTest(task):
+                usual = self.init("boards", *task.split())
+                usual_lines, usual_kb = self.text.splitlines(), self.kilobytes()
+                self.assertIn("add --metered", self.log)
+                usual["stop"] = {"rounds": 60}
+                usual["vote"] = {"feedback": "rotated"}
+                usual["round"].update(heartbeat_s=10, silence_s=60)
+                usual.setdefault("training", {})["local_steps"] = 25
+                if "power" in task:
+                    usual["evaluate"]["every"] = 5
+                self.assertEqual(self.init("boards", *task.split(), "--metered"), usual)
+                self.assertNotIn("--metered", self.log)
+                self.assertLess(self.kilobytes(), usual_kb / 8)
+                for line in set(self.text.splitlines()) - {*usual_lines, "[training]"}:
+                    self.assertIn("  # ", line)
+                self.assertEqual(self.simulate("--boards", "boards", "--rounds", "2")["rounds"], 2)
+
+    def test_a_short_run_learns_as_much_with_a_twelfth_of_the_bytes(self) -> None:
+        def train(*options: str) -> tuple[float, int]:
+            self.init("boards", "--label", "state", "--ignore", "power", *options)
+            runs = [self.simulate("--boards", "boards", "--test", "test.csv", "--seed", seed) for seed in "123"]
+            return (sum(run["test_accuracy"] for run in runs) / 3,
+                    sum(run["bytes_up_per_agent"] + run["bytes_down_per_agent"] for run in runs))
+
+        (usual, usual_bytes), (metered, metered_bytes) = train(), train("--metered")
+        self.assertGreater(metered, max(0.94, usual - 0.005))
+        self.assertLess(metered_bytes, usual_bytes / 12)
+
+
+class FastLogs(InitCase):
+    def write_log(self, time: Callable[[int], object] | None, spells: Sequence[str] = (*HERTZ, *HERTZ),
+                  rows: int = 1000) -> None:
+        draw = random.Random(1)
+        self.write_table("log.csv", ["time"] * bool(time) + ["x", "activity"], [
+            [time(i) for time in [time] if time] + [round(math.sin(HERTZ[name] * i / 8) + draw.gauss(0, 0.3), 3), name]
+            for i, name in enumerate(name for name in spells for _ in range(rows))])
+
+    def advice(self, *options: str) -> list[str]:
+        self.init("log.csv", *(options or ("--label", "activity")))
+        return re.findall(r"add --window (\d+)", self.log)
+
+    def step(self, rows: int) -> int:
+        return int(self.init("log.csv", "--label", "activity", "--window", str(rows))["data"]["window"]["step"])
+
+    def test_a_fast_log_gets_advice_and_is_answered_as_often_as_it_is_trained_on(self) -> None:
+        clocks: list[Callable[[int], object]] = [lambda i: iso(i / 50), lambda i: iso(i // 50)[:-4],
+                                                 lambda i: 1_780_000_000_000 + 20 * i]
+        for clock in clocks:
+            self.write_log(clock)
+            self.assertEqual(self.advice(), ["128"])
+            self.assertEqual(self.advice("--anomalies"), [])
+            self.assertEqual(self.step(128), 8)
+            self.assertNotIn("add --window", self.log)
+            self.simulate("--data", "log.csv", "--agents", "2", "--rounds", "5", "--export", "m.safetensors")
+            self.assertEqual(len(self.predict("m.safetensors", "log.csv")), (6000 - 128) // 8 + 1)
+
+    def test_the_advised_window_fits_into_the_spells_of_the_labels(self) -> None:
+        for rows, advice in (80, ["32"]), (2, []):
+            self.write_log(lambda i: iso(i / 50), 20 * [*HERTZ], rows)
+            self.assertEqual(self.advice(), advice)
+
+    def test_a_slow_log_is_answered_in_each_row(self) -> None:
+        self.write_log(iso)
+        self.assertEqual((self.advice(), self.step(128)), ([], 1))
+
+    def test_without_times_only_long_windows_show_a_fast_log(self) -> None:
+        self.write_log(None)
+        self.assertEqual((self.advice(), self.step(64), self.step(512)), ([], 1, 32))
+
+    def test_the_report_lists_a_class_that_only_late_rows_have(self) -> None:
+        self.write_log(lambda i: iso(i / 50), 7 * ["walk"] + 7 * ["stairs"] + ["jog"], 25_000)
+        self.advice()
+        self.assertIn("the first ", self.log)
+        self.assertIn("all rows together have 3 classes: 'jog', 'stairs', 'walk'\n", self.log)
+        self.assertNotIn("2 words", self.log)
+
+
+if __name__ == "__main__":
+    main()
