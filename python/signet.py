@@ -359,6 +359,7 @@ _NORM_BATCH_MIN = 8  # BatchNorm fails on one sample, and distorts a few
 _STATISTICS_BATCHES = 16
 _COMPARED_SAMPLES = 256
 _LOSS_GAP_MAX = 0.15  # of the first loss; boards with the same classes mostly stay below it
+_SHIFT_GAIN_MAX = 0.1  # of the first loss; about 0 on boards with the same classes
 
 
 def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_out: Any = None,
@@ -417,6 +418,7 @@ class _Learner:
         self._keeps_statistics = False  # whether the training uses the merged ones, which then stay
         self._first_loss: Optional[float] = None  # the scale for that decision
         self._described: Optional[Array] = None  # parameters whose merged statistics are not judged yet
+        self._own_means: list[torch.Tensor] = []  # of each norm's inputs, for these parameters
         self._has_new_statistics = False
         self._train_mode()
         self._norms = [norm for norm in _norms(model).values() if norm.training]
@@ -576,6 +578,7 @@ class _Learner:
             with _keeping_values(self._model, self._untrained.saved):
                 _compute_statistics(self._model, self._norms, self.data, batch)
             self._described, self._has_new_statistics = parameters.copy(), False
+            self._own_means = [norm.running_mean.clone() for norm in self._norms]
         tensors: dict[str, Any] = {"buffers": _describe_statistics(self._model)}
         if self._run_has_state:
             tensors["state"] = {**self._untrained.describe(), "first_loss": self._first_loss or 0,
@@ -587,23 +590,58 @@ class _Learner:
         another function than the one that will predict. The merged statistics then raise the loss."""
         self.weights.set(parameters)
         self._use_merged()
-        pairs = np.array([self._losses(batch_statistics=False), self._losses(batch_statistics=True)])
-        pairs = pairs[:, np.isfinite(pairs).all(0)]
-        if pairs.size:
-            merged, own = map(float, pairs.mean(1))
-            self._first_loss = self._first_loss or abs(own)
-            self._keeps_statistics = merged - own > _LOSS_GAP_MAX * self._first_loss
-
-    def _losses(self, batch_statistics: bool) -> list[float]:
         drawn = self.data.draw(np.random.default_rng(0), _COMPARED_SAMPLES)
-        batches = math.ceil(len(drawn) / max(self._batch, 2 * _NORM_BATCH_MIN))
-        with self.keeping_state():
+        merged, own = _finite_means([self._losses(drawn, batch_statistics) for batch_statistics in (False, True)])
+        if math.isfinite(own):
+            self._first_loss = first = self._first_loss or abs(own)
+            self._keeps_statistics = (merged - own > _LOSS_GAP_MAX * first
+                                      or self._gain_of_shift(drawn) > _SHIFT_GAIN_MAX * first)
+
+    def _gain_of_shift(self, drawn: Array) -> float:
+        """By how much the loss falls if each channel is shifted in its better direction, up to the
+        distance between this board's mean and the merged one.
+
+        Batch statistics remove that distance. If only it tells the boards' classes apart, the model
+        never learns to use it, and is equally poor with the merged statistics.
+        """
+        if len(drawn) < 2 * _NORM_BATCH_MIN:
+            return 0.0
+        # Other samples measure the gain than have chosen the directions, so that noise gains nothing.
+        choosing, measuring = np.array_split(drawn, 2)
+        with _trainable_biases(self._norms) as norms:
+            distances = [_distance_to_mean(norm, own) for norm, own in zip(self._norms, self._own_means)
+                         if norm in norms]
+            self._model.zero_grad(set_to_none=True)
+            self._losses(choosing, True, backward=True)
+            steps = [(norm.bias, norm.bias.detach().clone(), distance * norm.bias.grad.sign())
+                     for norm, distance in zip(norms, distances) if norm.bias.grad is not None]
+            losses = []
+            for share in 1, 0.25, 0:  # The last one restores the biases.
+                for bias, start, step in steps:
+                    bias.detach().copy_(start - share * step)
+                self._torch.clear_autocast_cache()
+                losses.append(self._losses(measuring, True))
+        *shifted, plain = _finite_means(losses)
+        return plain - min(shifted)
+
+    def _losses(self, drawn: Array, batch_statistics: bool, backward: bool = False) -> list[float]:
+        """The losses of batches of these samples, without dropout."""
+        losses = []
+        with self.keeping_state(), self._torch.set_grad_enabled(backward):
             _seed(0)
             self._eval_mode()
             for norm in self._norms:
                 norm.training = batch_statistics
-            with self._torch.no_grad():
-                return [float(self._loss_of(self.data, part)[0]) for part in np.array_split(drawn, batches)]
+            for module in self._model.modules():
+                # cuDNN has no gradient of a recurrent layer in eval mode.
+                if backward and isinstance(module, self._torch.nn.RNNBase):
+                    module.training = True
+            for part in np.array_split(drawn, math.ceil(len(drawn) / max(self._batch, 2 * _NORM_BATCH_MIN))):
+                value = self._loss_of(self.data, part)[0]
+                losses.append(float(value.detach()))
+                if value.requires_grad and math.isfinite(losses[-1]):
+                    value.backward()
+        return losses
 
     def _train_mode(self) -> None:
         self._model.train()
@@ -675,6 +713,13 @@ class _Learner:
                 accuracy.add(_main_output(outputs), targets, float(value))
         share = accuracy.share()
         return Score(total / count, count, None if share is None else round(share * count))
+
+
+def _finite_means(rows: Sequence[Sequence[float]]) -> list[float]:
+    """The mean of each row, without the columns that have a value that is not finite."""
+    table = np.array(rows)
+    table = table[:, np.isfinite(table).all(0)]
+    return [float(row.mean()) if row.size else math.nan for row in table]
 
 
 def _seed(seed: int) -> None:
@@ -764,17 +809,17 @@ class _Weights:
             at += tensor.numel()
             if self._rows is not None and id(tensor) in self._padding:
                 row = tensor.detach()[self._padding[id(tensor)]]
-                _assign(row, self._rows.setdefault(id(tensor), _array(row).copy()))
+                _assign(row, self._rows.setdefault(id(tensor), _array(row)))
 
     def get(self) -> Array:
         """The module's parameters as a flat array."""
-        return np.concatenate([_array(tensor).ravel() for tensor in self._tensors.values()])
+        return np.concatenate([_view(tensor).ravel() for tensor in self._tensors.values()])
 
     def gradient(self) -> Array:
         """Their gradient as a flat array."""
         parts = []
         for tensor in self._tensors.values():
-            part = np.zeros(tensor.shape, np.float32) if tensor.grad is None else _array(tensor.grad)
+            part = np.zeros(tensor.shape, np.float32) if tensor.grad is None else _view(tensor.grad)
             if id(tensor) in self._padding and (np.abs(part[self._padding[id(tensor)]]) > 0).any():
                 del self._padding[id(tensor)]  # a layer with tied weights trains this row
             parts.append(part.ravel())
@@ -784,7 +829,12 @@ class _Weights:
 # --- PyTorch: modules and their statistics --------------------------------------------------------
 
 def _array(tensor: torch.Tensor) -> Array:
-    """The values as a dense array; float16 and bfloat16 become float32."""
+    """A copy of the values as a dense array; float16 and bfloat16 become float32."""
+    return _view(tensor.detach().clone())
+
+
+def _view(tensor: torch.Tensor) -> Array:
+    """The same, if possible without a copy. PyTorch can never resize that tensor afterwards."""
     tensor = (tensor.to_dense() if tensor.is_sparse else tensor).detach().cpu().resolve_conj()
     short = tensor.is_floating_point() and tensor.element_size() < 4
     return (tensor.float() if short else tensor).numpy()
@@ -917,6 +967,32 @@ def _compute_statistics(model: torch.nn.Module, norms: Sequence[Any], data: _Sam
             _assign(getattr(norm, kind), values)
 
 
+def _distance_to_mean(norm: Any, mean: torch.Tensor) -> torch.Tensor:
+    """For each channel, how far `mean` is from the running mean, in the units of the layer's output."""
+    distance = (mean - norm.running_mean) / (norm.running_var + getattr(norm, "eps", 1e-5)).sqrt()
+    weight = getattr(norm, "weight", None)
+    return (distance if weight is None else distance * weight.detach()).abs()
+
+
+@contextmanager
+def _trainable_biases(norms: Sequence[Any]) -> Iterator[list[Any]]:
+    """Lends a trained bias to those of PyTorch's layers that lack one. Yields all that then have one."""
+    import torch
+
+    def has_one(norm: Any) -> bool:
+        bias = getattr(norm, "bias", None)
+        return bias is not None and bias.requires_grad and bias.is_leaf and bias.shape == norm.running_mean.shape
+
+    own = {norm: norm.bias for norm in norms if not has_one(norm) and type(norm).__module__.startswith("torch.nn.")}
+    try:
+        for norm, bias in own.items():
+            norm.bias = torch.nn.Parameter(torch.zeros_like(norm.running_mean) if bias is None else bias.clone())
+        yield list(filter(has_one, norms))
+    finally:
+        for norm, bias in own.items():
+            norm.bias = bias
+
+
 @contextmanager
 def _keeping_modes(model: torch.nn.Module) -> Iterator[None]:
     """Restores the train and eval modes, and PyTorch's random state."""
@@ -979,7 +1055,7 @@ class _Untrained:
         self._model = model
         entries = _untrained_entries(model)
         #: By name: the values of the run's model, or else those from before the training.
-        self.saved = {name: _array(entries[name]).copy() for name in _names_to_save(model, entries)}
+        self.saved = {name: _array(entries[name]) for name in _names_to_save(model, entries)}
         self._digests = {name: _digest_of(value) for name, value in entries.items()
                          if name not in self.saved}
         self.changing: set[str] = set()  #: those of `saved` that are known to change
@@ -1011,7 +1087,7 @@ class _Untrained:
         self._in_run = set(values)
         self.changing.update(entry["name"] for entry in state["changing"])
         _set_values(self._model, values)
-        self.saved.update((name, _array(entries[name]).copy()) for name in values)
+        self.saved.update((name, _array(entries[name])) for name in values)
 
     def reset(self) -> None:
         """Gives the changing tensors the values of the run's model."""
@@ -1181,7 +1257,7 @@ def _replace(tensor: torch.Tensor, values: Array) -> None:
     import torch
     if _are_same(_array(tensor), values):
         return
-    new = torch.from_numpy(values.copy())
+    new = torch.tensor(values)
     same_kind = new.is_floating_point() == tensor.is_floating_point()
     # No copy into the old values, which may be a view of another tensor.
     tensor.data = new.to(tensor.device, tensor.dtype if same_kind else new.dtype)
@@ -1198,7 +1274,7 @@ def _set_values(model: torch.nn.Module, values: Mapping[str, Array]) -> None:
 def _keeping_values(model: torch.nn.Module, names: Iterable[str]) -> Iterator[None]:
     """Restores these entries of the state_dict."""
     state = _state(model)
-    before = {name: _array(state[name]).copy() for name in names if name in state}
+    before = {name: _array(state[name]) for name in names if name in state}
     try:
         yield
     finally:
@@ -1608,7 +1684,7 @@ def save(model: Union[torch.nn.Module, Array], path: str) -> int:
     if isinstance(model, np.ndarray):
         tensors = {"parameters": model}
     else:
-        tensors = {name: _array(tensor) for name, tensor in _trained(model).items()}
+        tensors = {name: _view(tensor) for name, tensor in _trained(model).items()}
         # The coordinator takes the file's tensors for trained parameters.
         header["__metadata__"]["signet_tensors"] = json.dumps(
             {"buffers": _describe_statistics(model), "state": _Untrained(model).describe()})

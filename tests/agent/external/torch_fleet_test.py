@@ -114,10 +114,13 @@ class Fleet(unittest.TestCase):
 
         os.replace("mine.safetensors", "start.safetensors")
         simulation = self.start("signet", "simulate", "job.toml", "--agents", "2", "--rounds", "2", "--rate", "1e-9",
-                                "--trainer", trainer, "--json", "simulated.json")
+                                "--trainer", trainer, "--json", "simulated.json", "--export", "again.safetensors")
         self.assertEqual(simulation.wait(60), 0)
         with open("simulated.json", encoding="utf-8") as report:
-            self.assertAlmostEqual(json.load(report)["test_loss"], reported, 4)
+            self.assertAlmostEqual(json.load(report)["test_loss"], self.loss_of_file("again.safetensors"), 4)
+        start, again = (signet._read_safetensors(name + ".safetensors")[0] for name in ("start", "again"))
+        self.assertGreater(again.pop("calls"), start.pop("calls"))
+        torch.testing.assert_close(again, start)
 
 
 if "SIGNET_TRAINER" in os.environ:

@@ -3,6 +3,7 @@
 import copy
 import functools
 import itertools
+import math
 import os
 import random
 import sys
@@ -10,6 +11,7 @@ import tempfile
 import types
 import unittest
 import warnings
+from unittest import mock
 
 try:
     import torch
@@ -528,11 +530,12 @@ class WholeState(unittest.TestCase):
 class MergedStatistics(unittest.TestCase):
     """A board whose rows are all of class 0, and a model that names class 0 below the mean."""
 
-    def keeps_after_merge(self, merged_mean, **run):
-        model = nn.Sequential(nn.BatchNorm1d(1), nn.Linear(1, 2, bias=False))
+    def keeps_after_merge(self, merged_mean, norm=None, classes=Y * 0, **run):
+        model = nn.Sequential(norm or nn.BatchNorm1d(1), nn.Linear(1, 2, bias=False))
         model[1].weight.data = torch.tensor([[-1.0], [1.0]])
-        learner = learner_of(model, (X[:, :1], Y * 0))
-        tensors = run_tensors(learner_of(model, (X[:, :1], Y * 0)), **run)
+        before = copy.deepcopy(dict(model.named_parameters()))
+        learner = learner_of(model, (X[:, :1], classes))
+        tensors = run_tensors(learner_of(model, (X[:, :1], classes)), **run)
         learner.adopt(tensors)
         learner.describe(learner.weights.get(), 64)
         tensors["buffers"][0]["values"] = [merged_mean]
@@ -540,15 +543,27 @@ class MergedStatistics(unittest.TestCase):
         list(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, 1, 0)))
         report = learner.describe(learner.weights.get(), 64)
         self.assertEqual(report["buffers"][0]["values"] == [merged_mean], report["state"]["keeps_statistics"])
+        torch.testing.assert_close(dict(model.named_parameters()), before, rtol=0, atol=0)
         return report["state"]["keeps_statistics"]
 
     def test_they_are_kept_if_they_clearly_raise_the_loss(self):
-        self.assertEqual([self.keeps_after_merge(mean) for mean in (-2, X[:, 0].mean().item(), 2)],
-                         [True, False, False])
+        with mock.patch.object(signet, "_SHIFT_GAIN_MAX", math.inf):
+            self.assertEqual([self.keeps_after_merge(mean) for mean in (-2, X[:, 0].mean().item(), 2)],
+                             [True, False, False])
+
+    def test_they_are_kept_if_batch_statistics_hide_what_tells_the_classes_apart(self):
+        frozen_bias = nn.BatchNorm1d(1)
+        frozen_bias.bias.requires_grad_(False)
+        for norm in nn.BatchNorm1d(1), nn.BatchNorm1d(1, affine=False), frozen_bias:
+            self.assertTrue(self.keeps_after_merge(2, copy.deepcopy(norm)))
+            self.assertFalse(self.keeps_after_merge(X[:, 0].mean().item(), norm))
+
+    def test_a_board_with_all_classes_and_another_level_does_not_keep_them(self):
+        self.assertFalse(self.keeps_after_merge(0.3, classes=(X[:, 0] > X[:, 0].median()).long()))
 
     def test_the_first_loss_and_the_decision_are_those_of_the_run(self):
         self.assertFalse(self.keeps_after_merge(-2, first_loss=100))
-        self.assertTrue(self.keeps_after_merge(2, keeps_statistics=True))
+        self.assertTrue(self.keeps_after_merge(2, first_loss=100, keeps_statistics=True))
 
 
 class Seeds(unittest.TestCase):

@@ -41,6 +41,12 @@ class ExchangingSession : public test::SessionFixture {
     welcomed = begun;
     if (training) trained();
   }
+  /// The first welcome answers the hello, and the second the hello that says "ready".
+  void join_again() {
+    step(Connected{});
+    hear(welcomed);
+    hear(welcomed);
+  }
   void hear_constants() {
     REQUIRE(last_sent<FileRequest>() != nullptr);
     hear(FileChunk{last_sent<FileRequest>()->digest, 0, 1, constants_file()});
@@ -90,16 +96,14 @@ TEST_CASE("an agent downloads the constants once, and trains only with them", "[
   CHECK(agent.session().model().replica == nullptr);
   CHECK(agent.session().status_line().starts_with("fetching the frozen part"));
   if (GENERATE(false, true)) {
-    agent.step(Connected{});
-    agent.hear(agent.welcomed);
+    agent.join_again();
     CHECK_FALSE(agent.training);
   }
   agent.hear_constants();
   REQUIRE(agent.training);
   CHECK(agent.tensors->state == UntrainedState{.constants = some_constants()});
   agent.trained();
-  agent.step(Connected{});
-  agent.hear(agent.welcomed);
+  agent.join_again();
   CHECK_FALSE(agent.session().exchange().lacks_constants());
 }
 

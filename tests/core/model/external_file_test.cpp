@@ -88,7 +88,8 @@ TEST_CASE("an invalid untrained state is refused with the reason", "[core][model
   const auto why = [](auto spoil) {
     UntrainedState state = some_state();
     spoil(state);
-    const Status valid = check_tensors({.parameters = {{"w", {2}}}, .state = state}, 2);
+    const Status valid =
+        check_tensors({.parameters = {{"w", {2}}}, .buffers = {}, .state = state}, 2);
     return valid ? "" : valid.error().message;
   };
   const std::string unfit = "tensor 'count' has data that do not fit its type and shape";
