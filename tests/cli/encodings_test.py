@@ -37,9 +37,9 @@ class Encodings(Workbench):
         self.train("cp1252", "--encoding", "windows-1252")
         self.assertIn('\nencoding = "windows-1252"', (self.folder / "job.toml").read_text())
         predict = ("signet", "predict", "model.safetensors", "new.csv")
-        for encoding, options in ("cp1252", []), ("utf-16", []), ("utf-8", ["--encoding", "utf-8"]):
+        for encoding, options in ("cp1252", ""), ("utf-16", ""), ("utf-8", "--encoding utf-8"):
             self.save("new.csv", HEADER + lines(400, 2), encoding)
-            self.assertEqual(self.classes(*predict, *options), ["kühl", "heiß"], encoding)
+            self.assertEqual(self.classes(*predict, *options.split()), ["kühl", "heiß"], encoding)
 
     def test_a_model_without_the_key_reads_its_log_with_an_override(self) -> None:
         self.train("utf-8")
@@ -56,9 +56,9 @@ class Encodings(Workbench):
 
     def test_a_followed_log_is_converted_once(self) -> None:
         self.train("cp1252", "--encoding", "windows-1252")
-        for encoding, options in ("cp1252", []), ("utf-16-be", ["--encoding", "utf-16be"]):
+        for encoding, options in ("cp1252", ""), ("utf-16-be", "--encoding utf-16be"):
             self.save("new.csv", HEADER + lines(400, 2), encoding)
-            service = Service(self, "model.safetensors", "new.csv", *options)
+            service = Service(self, "model.safetensors", "new.csv", *options.split())
             with open(self.folder / "new.csv", "ab") as log:
                 log.write(lines(402, 2).encode(encoding))
             service.wait_for_answers(2)
