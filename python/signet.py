@@ -178,9 +178,8 @@ class Trainer:
             raise SignetError(text)
         about: dict[str, Any] = json.loads(text)
         if about["local_steps"] > 1:
-            raise SignetError('the job has data.distribution = "unequal", whose local steps this '
-                              'signet.py does not take; remove that key, and for a slow link set '
-                              'vote.feedback = "rotated"')
+            raise SignetError("the agent asks for local steps, which this signet.py does not take; upgrade the agent, "
+                              'and for a slow link set vote.feedback = "rotated" in the job')
         if self._learner:
             self._learner.connect(about["batch"])
         return about

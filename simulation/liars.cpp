@@ -4,7 +4,6 @@
 
 #include "core/base/random.hpp"
 #include "core/signs/carry.hpp"
-#include "core/signs/vote_limit.hpp"
 
 namespace signet {
 
@@ -17,15 +16,6 @@ constexpr std::uint32_t kBoast = 1000;
 void flip(SignVector& signs) {
   for (Word& word : signs.words()) word = ~word;
   signs.mask_padding();
-}
-
-/// The signs of the largest constant change within the size limit, plus `noise`.
-void bias(SignVector& signs, const CommonNoise& noise) {
-  const auto words = signs.words();
-  std::ranges::fill(words, ~Word{0});
-  if (noise.scale == 0) return;
-  for (std::size_t i = 0; i < signs.dimension(); ++i)
-    if (noise.at(i / 2)[i % 2] < -kVoteSizeMax * 0x1p31) words[i / 64] &= ~(Word{1} << i % 64);
 }
 
 /// The rotated signs of a constant change.
@@ -47,15 +37,8 @@ void keep_pattern(SignVector& signs, const Contribution& honest) {
 }  // namespace
 
 Liars::Liars(const LiarSpec& spec, std::size_t agents, std::uint64_t seed)
-    : spec_(spec),
-      seed_(mix(seed, kLieCoin)),
-      lies_(count_liars(spec, agents)),
-      noises_(lies_.size()) {
+    : spec_(spec), seed_(mix(seed, kLieCoin)), lies_(count_liars(spec, agents)) {
   first_ = agents - lies_.size();
-}
-
-void Liars::use_noise(std::size_t index, const CommonNoise& noise) {
-  if (index >= first_) noises_[index - first_] = noise;
 }
 
 const Contribution& Liars::reported(std::size_t index, const Contribution& honest) {
@@ -83,7 +66,7 @@ const Contribution& Liars::reported(std::size_t index, const Contribution& hones
       if (rotation_) {
         signs = rotated_bias(*rotation_, honest.round);
       } else {
-        bias(signs, noises_[index - first_]);
+        std::ranges::fill(signs.words(), ~Word{0});
       }
       keep_pattern(signs, honest);
       break;

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "agent/trainer/trainer.hpp"
-#include "core/signs/common_noise.hpp"
 #include "core/signs/rotation.hpp"
 #include "simulation/liar_spec.hpp"
 
@@ -20,8 +19,6 @@ class Liars {
   Liars(const LiarSpec& spec, std::size_t agents, std::uint64_t seed);
 
   std::size_t count() const { return lies_.size(); }
-  /// The noise that the next vote of agent `index` should have; none if its scale is 0.
-  void use_noise(std::size_t index, const CommonNoise& noise);
   /// For a run with rotated votes.
   void use_rotation(Rotation rotation) { rotation_ = std::move(rotation); }
   /// The vote of agent `index` instead of `honest`; the same object if the agent does not lie.
@@ -35,9 +32,8 @@ class Liars {
  private:
   LiarSpec spec_;
   std::uint64_t seed_;
-  std::size_t first_;                // index of the first agent that lies
-  std::vector<Contribution> lies_;   // one per agent that lies
-  std::vector<CommonNoise> noises_;  // the same
+  std::size_t first_;               // index of the first agent that lies
+  std::vector<Contribution> lies_;  // one per agent that lies
   std::optional<Rotation> rotation_;
 };
 

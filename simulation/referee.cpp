@@ -43,18 +43,9 @@ Referee::Referee(const Job& job, RunId run, std::vector<float> initial_parameter
   reference_.emplace(std::move(initial_parameters), RoundId{0}, frozen_part(job_.model));
   digest_ = reference_->digest();
   committed_[RoundId{0}] = digest_;
-  use_rules_of_job();
-}
-
-void Referee::use_rules_of_job() {
   rate_ = make_rate_controller(job_, *reference_);
   rule_ = make_rule_check(job_, reference_->signs_count(), tensors_);
   memories_[RoundId{0}] = memory();
-}
-
-void Referee::decided_distribution(Distribution found) {
-  job_ = decided(std::move(job_), found);
-  use_rules_of_job();
 }
 
 void Referee::restarted(const Replica& own, bool power_was_cut) {
@@ -204,10 +195,6 @@ std::optional<float> Referee::rate_of(RoundId round, Voters voters) {
   s.mismatches = rule_->mismatches(round, voters);
   s.local = fair_mean(local, 10);
   s.cross = fair_mean(cross, 10);
-  std::vector<double> sizes = cross;
-  std::ranges::sort(sizes);
-  s.change_rms = (sizes[(sizes.size() - 1) / 2] + sizes[sizes.size() / 2]) / 2;
-  s.change_rms = std::max(s.change_rms, rule_->least_change(round, local));
   s.loss = fair_mean(loss, 100);
   s.density = median_density(curvature, s.voters);
   std::ranges::sort(curvature);

@@ -40,8 +40,6 @@ class Referee {
 
   /// The coordinator has restarted with the replica `own`.
   void restarted(const Replica& own, bool power_was_cut);
-  /// The coordinator decided this for Distribution::Auto, before the first round.
-  void decided_distribution(Distribution found);
 
   /// `id`: the number that the coordinator gave the agent.
   void vote_counted(const std::string& agent, const Vote& vote, AgentId id = {},
@@ -74,7 +72,6 @@ class Referee {
     std::unique_ptr<RuleCheck> rule;
   };
 
-  void use_rules_of_job();
   bool answered_for_good(const std::string& agent) const;
   std::vector<Voter*> weigh_voters();
   std::optional<float> rate_of(RoundId round, Voters voters);

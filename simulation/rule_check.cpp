@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/rules/carry_state.hpp"
-#include "core/rules/remainder_settings.hpp"
 #include "core/rules/table.hpp"
 #include "simulation/rotated_check.hpp"
 
@@ -63,96 +62,6 @@ class MajorityCheck final : public RuleCheck {
   TieRule tie_;
   Matrices matrices_;
 };
-
-class RemainderCheck final : public RuleCheck {
- public:
-  /// `majority` checks the rounds without a step.
-  RemainderCheck(const RemainderSettings& settings, VoteFeedback feedback,
-                 std::unique_ptr<RuleCheck> majority)
-      : settings_(settings), feedback_(std::move(feedback)), majority_(std::move(majority)) {}
-  std::unique_ptr<RuleCheck> clone() const override {
-    return std::make_unique<RemainderCheck>(settings_, feedback_, majority_->clone());
-  }
-
-  int weight(const Voter& voter) const override {
-    return settings_.is_oversized(voter, feedback_.width()) ? 0 : 1;
-  }
-  /// Half of the mean change, up to a quarter of the first round's at this round's local rate.
-  double least_change(RoundId round, std::span<const double> changes) const override {
-    double sum = 0;
-    for (const double change : changes) sum += change > 0 ? change : 0;
-    return std::min(sum / static_cast<double>(2 * changes.size()),
-                    double{feedback_.first_width()} * double{settings_.local_rate(round)} /
-                        double{settings_.local_rate(RoundId{0})} / 4);
-  }
-  ByteView check(const CheckedRound& closed, ByteView state) override {
-    const auto parts = split_state(state);
-    VoteFeedback saved = feedback_;
-    if (!parts || !saved.restore(parts->second)) {
-      closed.complain("has an unreadable saved vote feedback");
-      return {};
-    }
-    if (!closed.step) return majority_->check(closed, parts->first);
-    check_step(closed, saved);
-    feedback_ = std::move(saved);
-    return parts->first;
-  }
-
- private:
-  void check_step(const CheckedRound& closed, const VoteFeedback& saved);
-
-  RemainderSettings settings_;
-  VoteFeedback feedback_;  // before the open round
-  std::unique_ptr<RuleCheck> majority_;
-};
-
-// r += sum of the votes; the outcome is the sign of r; r -= c times the outcome. The numbers are in
-// units of a vote, as described at VoteFeedback.
-void RemainderCheck::check_step(const CheckedRound& closed, const VoteFeedback& saved) {
-  const std::vector<int> sums = closed.sums();
-  int total = 0;
-  bool halves = false;  // the coordinator counts half votes after an abstention
-  for (const Voter* voter : closed.voters) {
-    total += std::abs(voter->weight);
-    halves = halves || (voter->weight != 0 && !voter->abstained.empty());
-  }
-  double size = 0;
-  for (const int sum : sums) size += std::abs(sum);
-  const double margin = size / total / static_cast<double>(sums.size());
-  if (!feedback_.margin()) feedback_.set_margin(margin);
-  const bool differences = feedback_.remembers();
-  const auto mean_dither = static_cast<int>(feedback_.remainders().mean_dither);
-  double means = 0;
-  const int parts = halves ? 2 : 1;
-  const int count = parts * total;
-  const VoteUnits units = feedback_.units(static_cast<std::uint64_t>(count), halves);
-  for (std::size_t i = 0; i < sums.size(); ++i) {
-    const int votes =
-        (parts * sums[i] * (1 << units.up) + static_cast<int>(units.dither)) >> units.down;
-    const int mean = feedback_.mean(i);
-    means += std::abs(mean);
-    const int renewed = ((15 * mean + mean_dither) >> 4) + std::clamp(votes, -64, 63);
-    if (saved.mean(i) != (differences && saved.remembers() ? renewed : 0))
-      return closed.complain("was saved with an incorrect vote average at coordinate " +
-                             std::to_string(i));
-    const int before = feedback_.remainder(i) + ((mean + mean_dither % 4) >> 2);
-    const int r = (differences ? std::clamp(before, -128, 127) : before) + votes;
-    const bool up = r >= 0;  // an integer r stands for r + 1/2
-    const int left = std::clamp(r + (up ? -1 : 1) * static_cast<int>(units.paid), -128, 127);
-    if (closed.signs->positive(i) != up || saved.remainder(i) != left)
-      return closed.complain(
-          "has a result that does not match its votes (after error feedback) at coordinate " +
-          std::to_string(i));
-  }
-  const double unanimous =
-      std::ldexp(parts * total, static_cast<int>(units.up) - static_cast<int>(units.down));
-  const double all =
-      std::min(std::hypot(margin, means / 4 / static_cast<double>(sums.size()) / unanimous),
-               VoteFeedback::kMarginMax);
-  if (std::abs(saved.margin().value_or(-1) - all) > 1e-9)
-    closed.complain("is saved with the margin " + std::to_string(saved.margin().value_or(-1)) +
-                    "; that of its votes and means is " + std::to_string(all));
-}
 
 class CarryCheck final : public RuleCheck {
  public:
@@ -240,9 +149,6 @@ class LearnedWeightsCheck final : public RuleCheck {
   int weight(const Voter& voter) const override {
     return inner_->weight(voter) * trust_.weight(voter.name);
   }
-  double least_change(RoundId round, std::span<const double> changes) const override {
-    return inner_->least_change(round, changes);
-  }
   ByteView check(const CheckedRound& closed, ByteView state) override {
     const auto parts = split_state(inner_->check(closed, state));
     trust_.observe(closed.round, named_signs(closed.voters));
@@ -285,18 +191,18 @@ std::vector<int> CheckedRound::sums() const {
 std::unique_ptr<RuleCheck> make_rule_check(const Job& job, std::size_t dimension,
                                            const SharedTensors& tensors) {
   const Matrices matrices = matrices_of(job, tensors);
-  if (kRotatedRule.used_by(job)) return make_rotated_check(job, dimension, matrices);
-  std::unique_ptr<RuleCheck> check = std::make_unique<MajorityCheck>(job.tie, matrices);
-  if (kRemainderRule.used_by(job)) {
-    const RemainderSettings settings(job);
-    check = std::make_unique<RemainderCheck>(settings, settings.first_feedback(dimension),
-                                             std::move(check));
+  auto majority = std::make_unique<MajorityCheck>(job.tie, matrices);
+  switch (vote_method(job).rule) {
+    case RuleKind::Majority: break;
+    case RuleKind::WeightedMajority:
+      return std::make_unique<LearnedWeightsCheck>(std::move(majority), VoterTrust());
+    case RuleKind::MajorityThenCarry:
+    case RuleKind::Carry:
+      return std::make_unique<CarryCheck>(CarryState(job, dimension, matrices),
+                                          std::move(majority));
+    case RuleKind::Rotated: return make_rotated_check(job, dimension, matrices);
   }
-  if (kCarryRule.used_by(job))
-    check = std::make_unique<CarryCheck>(CarryState(job, dimension, matrices), std::move(check));
-  if (kLearnedWeightsRule.used_by(job))
-    check = std::make_unique<LearnedWeightsCheck>(std::move(check), VoterTrust());
-  return check;
+  return majority;
 }
 
 }  // namespace signet

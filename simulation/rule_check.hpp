@@ -67,10 +67,6 @@ class RuleCheck {
   /// RoundStatistics::carried and switching of the open round.
   virtual bool carries() const { return false; }
   virtual bool switches() const { return false; }
-  /// The lower bound of RoundStatistics::change_rms in the open round.
-  virtual double least_change(RoundId /*round*/, std::span<const double> /*changes*/) const {
-    return 0;
-  }
   /// Checks the outcome and the VoteRule::state() after it, and goes on to the next round. Returns
   /// the part of `state` that is not the rule's.
   virtual ByteView check(const CheckedRound& closed, ByteView state) = 0;

@@ -51,7 +51,7 @@ Result<std::unique_ptr<Simulation>> Simulation::create(Job job, const SimulatedB
       fleet->job_, fleet->run_, fleet->initial_parameters_,
       [self = fleet.get()](std::string what) { self->violation(std::move(what)); },
       fleet->options_.start_tensors);
-  if (rotates_votes(fleet->job_)) {
+  if (vote_rule_type(fleet->job_).rotates) {
     const Matrices tensors = or_one_tensor(matrices_of(fleet->job_, fleet->options_.start_tensors),
                                            fleet->workspaces_.front().network.trained_count());
     fleet->liars_.use_rotation(rotation_of(tensors, fleet->job_.seed));
@@ -87,7 +87,7 @@ Simulation::Simulation(Job job, const SimulatedBoards& boards, FleetFaults fault
         *wire = std::make_unique<Wire>(Wire{LimitedLink(faults_.bandwidth), {}, kNever});
   }
   result_.traffic.resize(nodes_.size());
-  result_.local_steps = vote_plan(job_).local_steps;
+  result_.local_steps = vote_method(job_).local_steps;
   if (options_.only) dice_.allow_only(*options_.only);
 }
 

@@ -108,7 +108,7 @@ struct FleetResult {
   std::uint64_t bytes_up = 0, bytes_down = 0;  ///< sums of `traffic`
   std::vector<AgentTraffic> traffic;           ///< [agents]
   Duration virtual_time{};
-  std::size_t local_steps = 1;  ///< of a vote, with the distribution that the run has found
+  std::size_t local_steps = 1;  ///< of a vote
   std::string gave_up;          ///< the first agent that did, with its reason; "": none
   Normalisation normalisation;  ///< of the run
   SharedTensors tensors;        ///< of an external model, at the end of the run

@@ -177,8 +177,6 @@ void Simulation::perform_one(std::size_t index, AgentAction& action) {
     d.kind = Delivery::Kind::Trained;
     d.round = train->round;
     train->prepare(*node.trainer);
-    liars_.use_noise(index, common_noise(job_.seed, job_.round.agents, train->agent, train->round,
-                                         double{train->terms.width}));
     schedule(now_ + training_time(index), std::move(d));
   } else if (auto* portion = std::get_if<Measure>(&action)) {
     d.kind = Delivery::Kind::Measured;

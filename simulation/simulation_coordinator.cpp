@@ -60,8 +60,6 @@ bool Simulation::recover_coordinator() {
   if (!state->tensors) state->tensors = options_.start_tensors;
   state->start = options_.start_terms;
   state->boards_decide = !evaluator_ && job_.evaluate.holdout;
-  if (job->distribution == Distribution::Auto)
-    state->unequal_job_text = text_for_agents(decided(*job, Distribution::Unequal));
   auto machine =
       RoundMachine::create(with_test_names(*job, evaluator_ ? &evaluator_->data() : nullptr),
                            text_for_agents(*job), std::move(*state), local(*coordinator_));
@@ -214,11 +212,6 @@ bool Simulation::perform_one(CoordinatorAction& action) {
     return save_by([&] { return save(*store_, *marks); });
   if (const auto* normalisation = std::get_if<SaveNormalisation>(&action))
     return save_by([&] { return save(*store_, *normalisation); });
-  if (const auto* distribution = std::get_if<SaveDistribution>(&action)) {
-    referee_->decided_distribution(distribution->distribution);
-    result_.local_steps = vote_plan(decided(job_, distribution->distribution)).local_steps;
-    return save_by([&] { return save(*store_, *distribution); });
-  }
   if (const auto* snapshot = std::get_if<SaveSnapshot>(&action)) {
     if (!save_by([&] { return save(*store_, *snapshot); })) return false;
     referee_->snapshot_saved(snapshot->next_round);

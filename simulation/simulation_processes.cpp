@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/job/vote_method.hpp"
 #include "simulation/simulation_parts.hpp"
 
 namespace signet {
@@ -138,7 +139,7 @@ void Simulation::check_presence(const RoundReport& report) {
 Duration Simulation::training_time(std::size_t index) {
   const bool waits = returns_ && nodes_[index]->returned != kept_;
   const auto slow_batches =
-      static_cast<Duration::rep>(index == 0 ? vote_plan(job_).local_steps : 0);
+      static_cast<Duration::rep>(index == 0 ? vote_method(job_).local_steps : 0);
   return between(static_cast<std::uint32_t>(index), faults_.train_min, faults_.train_max) +
          slow_batches * options_.slowness + (waits ? kReturnTime : Duration{});
 }

@@ -44,7 +44,7 @@ std::vector<SavedJob> saved_jobs(const BoardModels& files) {
     const std::string path = folder_part(start) + name;
     if (!path.starts_with(start)) continue;
     const auto text = read_file(path);
-    auto job = text ? parse_job(to_text(*text), path) : text.error();
+    auto job = text ? parse_stored_job(to_text(*text), path) : text.error();
     if (!job) {
       log_warning("a saved job is ignored until its next run: {}", job.error().message);
     } else if (path == path_of(files, job->name)) {

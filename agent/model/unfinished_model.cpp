@@ -46,7 +46,7 @@ Status use_scales_of(const ModelCard& card, const Job& job, Trainer& trainer) {
 Result<UnfinishedModel> load_unfinished(const std::string& path, const std::string& job_text,
                                         const std::string& agent_name,
                                         const TrainerFactory& make_trainer) {
-  auto job = parse_job(job_text, kJobToAdaptKey);
+  auto job = parse_stored_job(job_text, kJobToAdaptKey);
   if (!job) return job.error();
   const auto bytes = read_file(path);
   auto shared = bytes ? read_model_file(*bytes) : Result<TrainedModel>(bytes.error());

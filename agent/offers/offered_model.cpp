@@ -96,7 +96,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
                            const Cancelled& cancelled) {
   using namespace offered_model_detail;
   const ModelOffer& offer = fetched.offer;
-  auto job = parse_job(fetched.job_text, "job");
+  auto job = parse_stored_job(fetched.job_text, "job");
   if (!job || job->name != offer.job)
     return result_of(OfferOutcome::Failed,
                      "the agent cannot read the job that trained this model; update the agent");

@@ -7,6 +7,7 @@
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
 #include "core/model/network.hpp"
+#include "core/rules/table.hpp"
 #include "core/wire/codec.hpp"
 
 namespace signet {
@@ -54,7 +55,6 @@ void AgentSession::on(Instant now, const Trained& event) {
   vote.run = run();
   vote.round = c.round;
   vote.digest = replica()->digest();
-  vote.remembers = true;
   if (job_->privacy.enabled()) {
     fill_private_vote(c, vote);
     note_private_vote(now, c, vote.abstention == Abstention::Paused);
@@ -233,7 +233,8 @@ void AgentSession::train_or_vote(Instant now) {
   // The last update seems to open another round. Its gradient would change the local layers or not,
   // depending on when the end of the run arrives. The local steps of a rotated vote would delay the
   // last evaluation.
-  const bool may_not_train_ahead = has_local_layers(job_->model) || rotates_votes(*job_);
+  const bool may_not_train_ahead =
+      has_local_layers(job_->model) || vote_rule_type(*job_).takes_steps;
   if (round.value >= job_->stop.rounds && may_not_train_ahead) return;
   if (rests(now)) return abstain_for_now(now, round);
   if (exchange_.lacks_constants()) return;

@@ -5,9 +5,8 @@
 #include <span>
 #include <utility>
 
-#include "core/base/digest.hpp"
 #include "core/base/error.hpp"
-#include "core/base/random.hpp"
+#include "core/rules/table.hpp"
 
 namespace signet {
 
@@ -15,24 +14,6 @@ namespace {
 
 // More would not fit into a header beside their moments.
 constexpr std::size_t kMagnitudesMax = 235'000;
-
-/// Counts three quarters of the samples, which are drawn again whenever the data change. Unlike
-/// rounded counts, these remain a random sample for the coordinator's test of equal distributions.
-std::vector<std::uint32_t> sampled_class_counts(const DataSummary& exact) {
-  std::vector<std::uint32_t> counts(exact.class_samples.size());
-  if (exact.samples < kGroupMin) return counts;
-  Rng rng(mix(exact.labels_digest, digest(std::as_bytes(std::span(exact.mean)))));
-  for (std::size_t c = 0; c < counts.size(); ++c)
-    for (std::uint32_t i = 0; i < exact.class_samples[c]; ++i)
-      if (rng.below(4) != 0) ++counts[c];
-  return counts;
-}
-
-/// The length of the counts would tell the highest label. One count stays, because none at all
-/// means that the data have no labels.
-void trim_counts(std::vector<std::uint32_t>& counts) {
-  while (counts.size() > 1 && counts.back() == 0) counts.pop_back();
-}
 
 /// Coordinators check the number of entries.
 std::vector<double> unknown_moments(std::size_t entries) {
@@ -153,7 +134,6 @@ std::string public_place(const FilePlace& place) {
 Disclosure::Disclosure(const Welcome& welcome)
     : begun_(welcome.begun),
       moments_(!welcome.begun && !welcome.omit_moments),
-      class_samples_(!welcome.begun && !welcome.omit_class_samples),
       scales_targets_(!welcome.normalisation.target_mean.empty()) {}
 
 Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) const {
@@ -184,8 +164,6 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
     sent.held_out = *exact.held_out < kGroupMin ? 0 : *exact.held_out;
   sent.only_recall = job.evaluate.holdout && exact.only_recall;
   if (!begun_) sent.classes = exact.classes;
-  if (class_samples_) sent.class_samples = sampled_class_counts(exact);
-  trim_counts(sent.class_samples);
   // Targets are only normalised if features are.
   if (moments_ && !exact.mean.empty()) {
     DataSummary coarse = rounded(exact);
@@ -208,7 +186,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
 
 bool uses_estimates(const Job& job) {
   return job.rate.controller == ControllerKind::Guarded ||
-         job.rate.controller == ControllerKind::Paper || !votes_on_gradients(job);
+         job.rate.controller == ControllerKind::Paper || vote_rule_type(job).takes_steps;
 }
 
 void fill_private_vote(const Contribution& contribution, Vote& vote) {

@@ -28,7 +28,7 @@ class Disclosure {
   Status fill(const Job& job, const DataSummary& exact, Hello& hello) const;
 
  private:
-  bool begun_ = false, moments_ = false, class_samples_ = false, scales_targets_ = false;
+  bool begun_ = false, moments_ = false, scales_targets_ = false;
 };
 
 /// True if the coordinator of this job uses Vote::local and Vote::cross.

@@ -23,6 +23,7 @@
 #include "core/data/sampler.hpp"
 #include "core/job/job.hpp"
 #include "core/privacy/secret_random.hpp"
+#include "core/rules/table.hpp"
 #include "core/rules/weight_decay.hpp"
 
 namespace signet {
@@ -31,7 +32,7 @@ namespace signet {
 /// local steps: batches -> change of the parameters -> signs. Owns the data (which may be shared)
 /// and the momentum; parameters are arguments. Not thread-safe; compute_by() lets it use threads.
 ///
-/// Memory: d floats for each of momentum and error feedback or carry, d / 8 bytes, and the data. 2
+/// Memory: d floats for each of momentum and carry, d / 8 bytes, and the data. 2
 /// d floats more in one of eight rounds if the smoothness is measured. A Workspace, created by the
 /// first learn() that gets none.
 class Learner final : public Trainer {
@@ -106,12 +107,11 @@ class Learner final : public Trainer {
   const Contribution& learn_privately(RoundId round, std::span<const float> parameters,
                                       Workspace& space);
   /// The vector to vote on: the mean gradient, or the change by local steps. Empty if it is not
-  /// finite. See VoteEncoder::takes_steps() for steps_of_rule().
+  /// finite.
   std::span<float> vector_of(RoundId round, std::span<const float> parameters, Workspace& space);
   std::span<float> steps_of_rule(RoundId round, std::span<const float> parameters,
                                  Workspace& space);
   std::span<float> gradient_of(RoundId round, std::span<const float> parameters, Workspace& space);
-  std::span<float> change_of(RoundId round, std::span<const float> parameters, Workspace& space);
   std::optional<double> curvature_at(RoundId round, std::span<const float> parameters,
                                      Workspace& space);
   /// Returns the number of parts of a local step's batch.
@@ -125,7 +125,8 @@ class Learner final : public Trainer {
   Sampler split_data();
 
   Job job_;
-  VotePlan plan_;
+  const VoteRuleType* rule_;
+  std::size_t local_steps_;
   std::uint64_t name_hash_;
   std::shared_ptr<const Dataset> data_;
   std::shared_ptr<Dataset> owned_;  // data_ if nobody else uses it, else null

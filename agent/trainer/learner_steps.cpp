@@ -4,7 +4,6 @@
 
 #include "agent/trainer/batch_gradient.hpp"
 #include "agent/trainer/learner.hpp"
-#include "agent/trainer/local_steps.hpp"
 #include "core/signs/lane_sum.hpp"
 
 namespace signet {
@@ -34,20 +33,10 @@ std::size_t Learner::prepare_parts(Workspace& space) const {
   return parts;
 }
 
-std::span<float> Learner::change_of(RoundId round, std::span<const float> parameters,
-                                    Workspace& space) {
-  Contribution& c = contribution_;
-  c.samples = plan_.local_steps * job_.training.batch;
-  c.loss = walk({plan_.local_steps, plan_.local_rate, prepare_parts(space)}, round, parameters,
-                *data_, normalisation_, dropout_seed(round), sampler_, space, parts_);
-  problem_ = space.batch.problem;
-  return fits_float(c.loss) ? std::span<float>(space.change) : std::span<float>();
-}
-
 std::span<float> Learner::steps_of_rule(RoundId round, std::span<const float> parameters,
                                         Workspace& space) {
   Contribution& c = contribution_;
-  c.samples = plan_.local_steps * job_.training.batch;
+  c.samples = local_steps_ * job_.training.batch;
   BatchGradient batch(*data_, normalisation_, prepare_parts(space), space, parts_);
   if (sizes_count_) batch.measure_by(spread_);
   StepSums& sums = step_sums_;
@@ -55,7 +44,7 @@ std::span<float> Learner::steps_of_rule(RoundId round, std::span<const float> pa
     c.retry = is_interrupted();
     if (c.retry) return {.interrupts = true};
     if (step == 0) sums = {};
-    const RoundId draw{round.value * plan_.local_steps + step};
+    const RoundId draw{round.value * local_steps_ + step};
     StepGradient gradient = batch.compute(sampler_.draw(draw), at, dropout_seed(round, step));
     if (problem_.empty()) problem_ = gradient.problem;
     if (!fits_float(gradient.loss) || !std::isfinite(gradient.squares)) return {};

@@ -83,13 +83,6 @@ std::span<float> OwnLayers::take_gradient(std::span<float> gradient, double loss
   return shared_part(gradient);
 }
 
-std::span<float> OwnLayers::take_change(std::span<float> change) {
-  for_each_own([&](const Run& run, std::size_t first) {
-    for (std::size_t i = 0; i < run.size; ++i) values_[first + i] -= change[run.place + i];
-  });
-  return shared_part(change);
-}
-
 std::span<float> OwnLayers::shared_part(std::span<float> vector) const {
   std::size_t to = 0;
   for (const Run& run : runs_) {

@@ -11,8 +11,8 @@ namespace signet {
 /// The parameters of layers with `trainable = "local"`: each board trains its own, beside those
 /// that the fleet votes on. Replicas keep the initial values in their place, and are thus equal.
 ///
-/// They move by SGD with momentum, with the gradients that the board computes for its votes; for
-/// votes on changes, by its local steps. The rate of a step is at most loss / |gradient|^2
+/// They move by SGD with momentum, with the gradients that the board computes for its votes.
+/// The rate of a step is at most loss / |gradient|^2
 /// (Polyak's step size), because the curvature of a layer grows with the number and size of its
 /// inputs.
 ///
@@ -26,10 +26,9 @@ class OwnLayers {
   /// until the next call.
   std::span<const float> complete(std::span<const float> parameters);
 
-  // Both take a vector over all parameters that the board trains, and return what the fleet votes
-  // on, at the front of the same memory. The rest changes the own parameters.
+  /// Takes the gradient of all parameters that the board trains, and returns what the fleet votes
+  /// on, at the front of the same memory. The rest changes the own parameters.
   std::span<float> take_gradient(std::span<float> gradient, double loss);
-  std::span<float> take_change(std::span<float> change);
 
   /// Replaces the own parameters by those in `parameters` ([dimension]).
   void restore(std::span<const float> parameters);

@@ -23,6 +23,7 @@
 #include "core/job/open_sizes.hpp"
 #include "core/job/result_stops.hpp"
 #include "core/job/short_run.hpp"
+#include "core/job/vote_method.hpp"
 #include "core/model/network.hpp"
 #include "core/model/spec.hpp"
 #include "core/platform/clock.hpp"
@@ -373,7 +374,7 @@ Job with_vote_settings(Job job, const SimulateCommand& command) {
   if (!command.vote_rate) return job;
   job.rate.controller = controller_for(command.vote_schedule);
   job.rate.value = *command.vote_rate;
-  if (probes_trainers(job)) job.rate.smoothness = ByDimension{};
+  if (vote_method(job).probes()) job.rate.smoothness = ByDimension{};
   return job;
 }
 

@@ -10,6 +10,7 @@
 #include "core/job/job_card.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/rules/table.hpp"
 #include "core/rules/weight_decay.hpp"
 
 namespace signet {
@@ -18,7 +19,8 @@ namespace {
 
 /// The job as it was sent, without the settings that a model does not depend on.
 Result<Job> sent_job(const std::string& folder, const RunRequest& request) {
-  auto job = load_job(request.files.front(), request.overrides, read_copies(folder, request));
+  auto job =
+      load_stored_job(request.files.front(), request.overrides, read_copies(folder, request));
   if (!job) return job;
   job->seed = 0;
   job->round = {};
@@ -51,11 +53,12 @@ Result<RunOrigin> origin_after(const RunResult& last, const Job& job, const Earl
   const auto last_job = request ? sent_job(folders.folder(number), *request) : request.error();
   if (!last_job) return last_job.error();
   const auto before = read_origin(folders.folder(number));
-  if (!before || canonical_text(*last_job) != canonical_text(job))
+  if (!before || last_job->has_retired_rule || canonical_text(*last_job) != canonical_text(job))
     return anew("the job has changed");
   if (before->revocations != earlier.revocations) return anew("a board was revoked");
   const auto saved = folders.read(number);
-  const auto trained = saved ? parse_job(saved->result.settings, "saved job") : saved.error();
+  const auto trained =
+      saved ? parse_stored_job(saved->result.settings, "saved job") : saved.error();
   if (!trained) return trained.error();
   RunOrigin origin{earlier.revocations, number, 0, before->fresh_samples,
                    last.rule == kCarryRuleName};
@@ -137,13 +140,10 @@ Job continuing(Job job, const RunOrigin& origin, const JobOverrides& overrides) 
   if (!job.training.weight_decay)
     job.training.weight_decay =
         double{default_weight_decay(job, static_cast<double>(origin.samples))};
-  if (origin.carries && chooses_rule(job)) {
-    job.feedback = FeedbackKind::Carry;
-    job = decided(std::move(job), Distribution::Equal);
-  }
+  if (origin.carries) job = with_carry(std::move(job));
   job.start = kContinuedModel;
   // The memory that a trainer needs for a sample is not known. Local steps draw many batches.
-  if (external_parameters(job.model) == 0 && !rotates_votes(job))
+  if (external_parameters(job.model) == 0 && !vote_rule_type(job).takes_steps)
     job.training.batch = std::max(job.training.batch, kBatchMin);
   if (!overrides.rounds && job.rate.horizon == Horizon::Rounds)
     job.stop.rounds = std::max(job.stop.rounds / 10, std::min(job.stop.rounds, kRoundsMin));

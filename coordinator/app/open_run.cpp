@@ -163,9 +163,20 @@ Result<std::optional<Job>> saved_job(const Run& run) {
   const auto header = (*store)->header();
   if (!header) return header.error();
   if (!has_begun(**store)) return std::optional<Job>();
-  auto job = parse_job((*header)->job_text, "saved job");
+  auto job = parse_stored_job((*header)->job_text, "saved job");
   if (!job) return with_place({state}, job.error());
   return std::optional(std::move(*job));
+}
+
+/// A job with a retired rule only serves to open the run that it has begun.
+std::optional<Failure> refuse_retired_rule(const Run& run) {
+  if (!run.job.has_retired_rule) return std::nullopt;
+  const auto saved = saved_job(run);
+  if (!saved) return Failure{ExitCode::State, saved.error()};
+  if (*saved && (*saved)->has_retired_rule && check_same_job(**saved, continued(run.job, **saved)))
+    return std::nullopt;
+  const auto job = load_job(run.options.job_file, run.options.overrides, run.read_file);
+  return job ? std::nullopt : std::optional(Failure{ExitCode::Configuration, job.error()});
 }
 
 /// Finds the errors that need no network, before any board is asked for its sizes.
@@ -333,10 +344,11 @@ void Run::move_to(const std::string& new_folder) {
 }
 
 std::optional<Failure> read_run(Run& run) {
-  auto job = load_job(run.options.job_file, run.options.overrides, run.read_file);
+  auto job = load_stored_job(run.options.job_file, run.options.overrides, run.read_file);
   if (!job) return Failure{ExitCode::Configuration, job.error()};
   run.job = std::move(*job);
   if (!run.folder.empty()) run.move_to(run.folder);
+  if (auto refused = refuse_retired_rule(run)) return refused;
   if (external_parameters(run.job.model) > 0 && exports_onnx(run.config))
     return Failure{ExitCode::Configuration,
                    {ErrorKind::Mismatch,
@@ -438,8 +450,6 @@ std::optional<Failure> open_run(Run& run) {
   state->continues = run.continued != 0;
   run.given.reset();
   state->boards_decide = !run.evaluator && run.job.evaluate.holdout;
-  if (run.job.distribution == Distribution::Auto)
-    state->unequal_job_text = text_for_agents(decided(run.job, Distribution::Unequal));
   auto machine = RoundMachine::create(job_of_machine(run.job, run.evaluator),
                                       text_for_agents(run.job), std::move(*state), steady_now());
   if (!machine) return Failure{ExitCode::State, machine.error()};

@@ -39,7 +39,7 @@ FinishedRun finished_run(const Job& job, std::uint64_t number, std::int64_t time
 /// Leaves out boards that were revoked or renamed since. Fails like parse_job().
 Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
                                     const RunFolders& folders, const ModelServer& models) {
-  const auto job = parse_job(run.result.settings, run.result.state_file);
+  const auto job = parse_stored_job(run.result.settings, run.result.state_file);
   if (!job) return job.error();
   RunAttendance attendance{run.status.job, finished_run(*job, number, run.result.time, folders)};
   attendance.run.classes = classes_of(run);
@@ -110,7 +110,7 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
     if (!models.knows(board))
       return Error{ErrorKind::Missing, "there is no board " + quoted_text(board) +
                                            "; `signet models` lists the boards"};
-  if (const auto job = parse_job(run->result.settings, "job");
+  if (const auto job = parse_stored_job(run->result.settings, "job");
       order.new_normal && job && job->data.series.derive != Derive::Running)
     return Error{ErrorKind::Mismatch,
                  "--new-normal is for jobs that find anomalies in tables; use --force"};

@@ -59,8 +59,6 @@ Conduct conduct_of(const Member& m, const RoundMachine& machine, const RoundStat
   conduct.deadline_s = seconds(status.deadline_length);
   conduct.lateness = m.statistics.lateness();
   conduct.opinion = machine.first_votes().of(m.name);
-  if (conduct.opinion.standing <= kAgainstStanding)
-    conduct.has_own_class = has_own_class(m, machine.roster().participants());
   conduct.repeats = m.statistics.repeats();
   conduct.dimension = machine.replica().signs_count();
   conduct.dissent = m.statistics.dissent();

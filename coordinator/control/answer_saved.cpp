@@ -91,7 +91,7 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   const auto header = store.header();
   if (!header) return header.error();
   if (!*header) return Error{ErrorKind::Missing, "this state file contains no run"};
-  const auto job = parse_job((*header)->job_text, "saved job");
+  const auto job = parse_stored_job((*header)->job_text, "saved job");
   if (!job) return job.error();
   StatusAnswer answer;
   answer.job = job->name;

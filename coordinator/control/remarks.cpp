@@ -39,9 +39,7 @@ std::string signs(const Conduct& c) {
   const std::string wrong = percent_text(c.opinion.wrong_share) + " of its signs are wrong)";
   if (c.opinion.known && tosses_coins(c.opinion)) return "votes look random (" + wrong;
   if (c.opinion.known && c.opinion.standing <= kAgainstStanding)
-    return c.has_own_class
-               ? "its first votes differed, probably because it has a class that most boards lack"
-               : "votes against the others (" + wrong;
+    return "votes against the others (" + wrong;
   if (c.repeats >= kSameVotes && c.dimension >= kSameDimension)
     return "cast the same vote " + std::to_string(c.repeats + 1) + " times in a row";
   if (c.dissent.lasting())

@@ -55,9 +55,8 @@ struct Conduct {
   double deadline_s = 2;             ///< duration of a round's deadline
   double lateness = 0;               ///< smoothed share of late votes
   FirstVotes::Opinion opinion;
-  bool has_own_class = false;  ///< most other boards lack one of its classes
-  std::uint64_t repeats = 0;   ///< successive votes with the same signs
-  std::size_t dimension = 0;   ///< number of parameters
+  std::uint64_t repeats = 0;  ///< successive votes with the same signs
+  std::size_t dimension = 0;  ///< number of parameters
   Dissent dissent;
   VerdictCounts verdicts;
   std::uint64_t resyncs = 0, wrong_digests = 0, malformed = 0;

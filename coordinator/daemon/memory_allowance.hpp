@@ -5,9 +5,6 @@
 
 namespace signet {
 
-/// What rotated votes take for each parameter.
-inline constexpr std::uint64_t kRotatedBytes = 16;
-
 /// Limit in bytes of the additional memory that a run may need, for a model of `dimension` and this
 /// number of agents. It is twice the expected use, which includes the `more` of an
 /// evaluation (Evaluator::working_bytes()) and of rotated votes, plus 256 MiB for SQLite and

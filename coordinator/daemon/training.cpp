@@ -10,6 +10,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/process/process.hpp"
+#include "core/rules/table.hpp"
 
 namespace signet {
 
@@ -66,7 +67,7 @@ std::uint64_t Training::memory_allowance(std::size_t enrolled) {
       std::max({agents_most_, machine.roster().ready_count(), job_.round.agents, enrolled});
   const std::size_t dimension = machine.replica().dimension();
   const std::uint64_t evaluation = parts_.evaluator ? parts_.evaluator->working_bytes() : 0;
-  const std::uint64_t of_rule = rotates_votes(job_) ? kRotatedBytes * dimension : 0;
+  const std::uint64_t of_rule = vote_rule_type(job_).bytes_per_parameter * dimension;
   return signet::memory_allowance(dimension, agents_most_, evaluation + of_rule);
 }
 
@@ -127,8 +128,6 @@ bool Training::perform(CoordinatorAction& action) {
     first_round_ = last_round_ = steady_now();
     differences_ = find_differences(parts_.machine.roster(), job_.data.target_columns);
     return saved(save(parts_.store, *normalisation));
-  } else if (auto* distribution = std::get_if<SaveDistribution>(&action)) {
-    return saved(save(parts_.store, *distribution));
   } else if (auto* round = std::get_if<SaveRound>(&action)) {
     // The saved results name the voting rule.
     if (round->update->terms.carry && !std::exchange(carries_, true)) {

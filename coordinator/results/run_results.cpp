@@ -369,6 +369,8 @@ std::vector<std::string> RunResults::data_warnings() const {
                     "or fill in the rows with NaN or infinity.");
   if (std::string ignored = ignored_stops_warning(machine_.job()); !ignored.empty())
     texts.push_back(std::move(ignored));
+  for (const std::string& key : machine_.job().ignored_keys)
+    texts.push_back("The job's value of " + key + " is no longer used. Remove this key.");
   if (const std::string alike = alike_classes(machine_.normalisation().classes); !alike.empty())
     texts.push_back("The " + alike + ". " +
                     remedy_for_alike_classes(task_label(machine_.job().data)));

@@ -101,7 +101,7 @@ struct RoundReport {
 /// How the run ended.
 struct RunSummary {
   bool diverged = false;
-  bool stopped = false;  ///< by a signal
+  bool stopped = false;  ///< by a signal, or because the run cannot go on
   std::string why;       ///< the stop condition
   RoundId next_round;
   std::uint64_t digest = 0;
@@ -134,10 +134,6 @@ struct RenameSavedAgent {
 };
 struct SaveNormalisation {
   Normalisation normalisation;
-};
-/// The job says auto; the run continues with this.
-struct SaveDistribution {
-  Distribution distribution = Distribution::Equal;
 };
 /// Must be on the disk before the next action.
 struct SaveRound {
@@ -191,9 +187,9 @@ struct FinishRun {
   RunSummary summary;
 };
 using CoordinatorAction =
-    std::variant<SendTo, Publish, SaveAgent, RenameSavedAgent, SaveNormalisation, SaveDistribution,
-                 SaveRound, SaveSnapshot, Evaluate, BoardsJudged, SaveHoldout, SaveVoteCounts,
-                 SaveMarks, SaveTensors, Report, Note, FinishRun>;
+    std::variant<SendTo, Publish, SaveAgent, RenameSavedAgent, SaveNormalisation, SaveRound,
+                 SaveSnapshot, Evaluate, BoardsJudged, SaveHoldout, SaveVoteCounts, SaveMarks,
+                 SaveTensors, Report, Note, FinishRun>;
 using CoordinatorActions = std::vector<CoordinatorAction>;
 
 }  // namespace signet

@@ -58,10 +58,9 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, Instan
       rule_(make_vote_rule(job_, replica_.signs_count(), state.tensors)),
       data_(job_),
       saved_marks_(std::move(state.marks)),
-      admission_(context(), std::move(job_text), std::move(state.unequal_job_text),
-                 {state.expected, now + job_.round.rejoin}),
+      admission_(context(), std::move(job_text), {state.expected, now + job_.round.rejoin}),
       evaluations_(context(), state.best, state.boards_decide, state.continues),
-      end_(context(), state.elapsed_s),
+      end_(context(), state.elapsed_s, std::move(state.obstacle)),
       merger_(job_, run_, std::move(state.tensors)) {
   for (auto& update : state.recent) catch_up_.remember(std::move(update));
   for (auto& agent : state.agents) roster_.remember(std::move(agent.name), agent.id, agent.samples);
@@ -74,15 +73,9 @@ RoundMachine::RoundMachine(Job job, std::string job_text, RunState state, Instan
   round_ = {now, now + deadline_length_};
 }
 
-void RoundMachine::use_rules_of_job() {
-  controller_ = make_rate_controller(job_, replica_, continues_);
-  rule_ = make_vote_rule(job_, replica_.signs_count(), merger_.tensors());
-  data_ = DataComparison(job_);
-}
-
 /// The last update may have been saved but not sent, and its voters need their receipt.
 void RoundMachine::restore_last_terms() {
-  if (rotates_votes(job_)) catch_up_.set_last_terms(terms_of(replica_.next_round()));
+  if (vote_rule_type(job_).has_receipts) catch_up_.set_last_terms(terms_of(replica_.next_round()));
 }
 
 void RoundMachine::step(Instant now, const CoordinatorEvent& event, CoordinatorActions& actions) {
@@ -223,6 +216,7 @@ void RoundMachine::check_stop(Instant now) {
     out_.note(NoteLevel::Info, "the held-out result has stopped improving, so the run ends after " +
                                    counted(rounds, "round"));
   if (phase_ != Phase::Voting || !end_.begin_if_due(now, evaluations_.best())) return;
+  if (end_.summary().stopped) return break_off("the run cannot go on");
   phase_ = Phase::Finishing;
   save_last_snapshot();
   if (job_.evaluate.holdout)

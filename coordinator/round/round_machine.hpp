@@ -51,14 +51,14 @@ struct RunState {
   Bytes holdout;  ///< SaveHoldout::state; empty where none was saved
   /// There are no test data: how the model does on the boards' held-out samples decides.
   bool boards_decide = false;
-  /// For Distribution::Auto: the job for agents if the data turn out to be unequal.
-  std::string unequal_job_text = {};
   SharedTensors tensors = {};  ///< of an external model; null if none were given or saved
   StartTerms start = {};       ///< of a given model, until the run has begun
   Bytes early_end = {};        ///< see SaveHoldout
   bool continues = false;      ///< the given model is the job's last good one
   Bytes vote_counts = {};      ///< see SaveVoteCounts
   Bytes marks = {};            ///< see SaveMarks
+  /// Why the run can have no further round, so that it stops at once; usually empty.
+  std::string obstacle = {};
 };
 
 /// The coordinator's side of the protocol for one run: it gathers agents, collects their votes,
@@ -183,8 +183,6 @@ class RoundMachine {
 
   void try_begin(Instant now);
   void begin(Instant now);
-  void decide_distribution();
-  void use_rules_of_job();
   void open_round(Instant now);
   VoteTerms terms_of(RoundId round) const;
   void restore_last_terms();

@@ -5,26 +5,15 @@
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/short_number.hpp"
 #include "core/data/names.hpp"
+#include "core/rules/table.hpp"
 
 namespace signet {
-
-namespace {
-
-const char* rule_name(const Job& job, const VoteTerms& terms) {
-  if (rotates_votes(job)) return "rotated votes";
-  if (terms.carry) return kCarryRuleName;
-  if (job.distribution != Distribution::Auto && vote_plan(job).local_steps > 1)
-    return "votes on local steps";
-  if (job.weights == VoteWeights::Mismatch) return "weighted majority";
-  return vote_feedback(job) == FeedbackKind::Remainder ? "majority with a remainder" : "majority";
-}
-
-}  // namespace
 
 RoundStatus RoundMachine::status(Instant now) const {
   RoundStatus status;
   status.job = job_.name;
-  status.rule = rule_name(job_, rule_->terms(replica_.next_round()));
+  status.rule =
+      rule_->terms(replica_.next_round()).carry ? kCarryRuleName : vote_rule_type(job_).name;
   status.run = run_;
   status.phase = phase_;
   status.round = replica_.next_round();

@@ -41,7 +41,9 @@ std::optional<std::string> RunEnd::stop_condition(Instant now, const BestEvaluat
     return "too few agents could vote for " + counted(kEmptyRoundsMax, "round") +
            ": training has diverged";
   }
-  return std::nullopt;
+  if (obstacle_.empty()) return std::nullopt;
+  summary_.stopped = true;
+  return obstacle_;
 }
 
 bool RunEnd::begin_if_due(Instant now, const BestEvaluation& best) {

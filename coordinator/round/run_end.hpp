@@ -3,6 +3,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "coordinator/round/evaluation/best_evaluation.hpp"
 #include "coordinator/round/run_context.hpp"
@@ -13,9 +14,12 @@ namespace signet {
 /// Watches the stop conditions of a run, and counts the agents that confirm its end.
 class RunEnd {
  public:
-  /// `elapsed_s`: training time before a restart.
-  RunEnd(const RunContext& run, double elapsed_s)
-      : run_(run), clock_(elapsed_s), rounds_max_(run.job.stop.rounds) {}
+  /// `elapsed_s`: training time before a restart. See RunState for `obstacle`.
+  RunEnd(const RunContext& run, double elapsed_s, std::string obstacle)
+      : run_(run),
+        clock_(elapsed_s),
+        rounds_max_(run.job.stop.rounds),
+        obstacle_(std::move(obstacle)) {}
 
   /// Only the time in which rounds can close is training time.
   void set_training(Instant now, bool training) { clock_.set_running(now, training); }
@@ -51,6 +55,7 @@ class RunEnd {
   RunContext run_;
   TrainingClock clock_;
   std::uint64_t rounds_max_;  // stop.rounds before an early end lowers it
+  std::string obstacle_;
   std::uint64_t rounds_without_step_ = 0;
   bool budget_spent_ = false;
   Instant since_ = kNever, until_ = kNever;

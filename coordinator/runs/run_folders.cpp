@@ -211,7 +211,7 @@ Result<SavedRun> RunFolders::read(std::uint64_t number) const {
   const auto asked = request(number);
   if (!asked) return asked.error();
   const auto job =
-      load_job(asked->files.front(), asked->overrides, read_copies(folder(number), *asked));
+      load_stored_job(asked->files.front(), asked->overrides, read_copies(folder(number), *asked));
   if (!job) return job.error();
   const auto failure = read_file(folder(number) + run_folders_detail::kFailure);
   SavedRun run;

@@ -19,7 +19,7 @@ Result<std::string> offered_model_file(const StatusAnswer& status) {
 }
 
 KnownClasses classes_of(const SavedRun& run) {
-  const auto job = parse_job(run.result.settings, run.result.state_file);
+  const auto job = parse_stored_job(run.result.settings, run.result.state_file);
   if (!job) return {};  // offer_of() reports it.
   const bool is_earlier = !run.status.best_model.empty() &&
                           run.status.offered_model == run.status.best_model &&
@@ -45,7 +45,7 @@ Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
     if (tensor.name == kBackboneTensor) offer.backbone_bytes = tensor.data.size();
   if (const Status copied = copy.empty() ? Status() : write_file_atomically(copy, *file); !copied)
     return copied.error();
-  auto job = parse_job(run.result.settings, run.result.state_file);
+  auto job = parse_stored_job(run.result.settings, run.result.state_file);
   if (!job) return job.error();
   return SavedOffer{offer, copy.empty() ? path : copy, text_for_offer(*std::move(job))};
 }

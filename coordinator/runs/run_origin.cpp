@@ -40,7 +40,7 @@ Status save_origin(const std::string& folder, const RunOrigin& origin) {
 std::string continued_run(const std::string& folder, const std::string& job_text) {
   const auto origin = read_origin(folder);
   if (!origin || origin->run == 0) return "";
-  const auto job = parse_job(job_text, "saved job");
+  const auto job = parse_stored_job(job_text, "saved job");
   return job && job->start == kContinuedModel ? std::to_string(origin->run) : "";
 }
 

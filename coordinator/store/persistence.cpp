@@ -39,10 +39,12 @@ Result<SharedUpdate> update_of(const StoredRound& stored, std::size_t signs_coun
 Status check_job(Store& store, const RunHeader& header, const Job& job, std::size_t dimension) {
   const std::string text = canonical_text(job);
   if (header.job_text != text) {
-    auto saved = parse_job(header.job_text, "saved job");
+    auto saved = parse_stored_job(header.job_text, "saved job");
     if (!saved) return saved.error();
     if (auto same = check_same_job(*saved, job); !same) return same;
-    if (auto saved_text = store.save_job(text); !saved_text) return saved_text;
+    // The canonical text cannot name a retired rule, and the history must keep it.
+    if (!saved->has_retired_rule)
+      if (auto saved_text = store.save_job(text); !saved_text) return saved_text;
   }
   if (header.dimension != dimension)
     return Error{ErrorKind::Mismatch,
@@ -89,7 +91,9 @@ Status replay(Store& store, const Job& job, RunState& state) {
                              "copy or start over with --fresh"};
           replica.apply((*update)->rate, (*update)->signs, (*update)->ties);
         }
-        if (stored.votes.empty()) {
+        if (job.has_retired_rule) {
+          state.controller.clear();
+        } else if (stored.votes.empty()) {
           state.controller = stored.controller.joined();
         } else if (auto counted =
                        recount(job, stored, (*update)->signs, state.tensors, state.controller);
@@ -143,15 +147,8 @@ Status restore_tensors(Store& store, RunState& state) {
 }  // namespace
 
 Status check_same_job(const Job& saved, const Job& job) {
-  // These follow from data.distribution, so that the job file may never have had them.
-  constexpr std::array following = {"training.local_steps", "training.local_rate", "training.noise",
-                                    "training.error_feedback", "vote.feedback"};
-  const std::vector<std::string> changed = changed_keys(saved, job);
-  const bool by_distribution = std::ranges::count(changed, "data.distribution") > 0;
   std::string names;
-  for (const auto& key : changed)
-    if (!by_distribution || std::ranges::count(following, key) == 0)
-      names += (names.empty() ? "" : ", ") + key;
+  for (const auto& key : changed_keys(saved, job)) names += (names.empty() ? "" : ", ") + key;
   if (names.empty()) return {};
   return Error{ErrorKind::Mismatch,
                "the job was changed since the run was saved, in these keys: " + names +
@@ -163,7 +160,7 @@ Result<Job> job_of_saved_run(Store& store, Job job) {
   auto header = store.header();
   if (!header) return header.error();
   if (!header->has_value()) return job;
-  auto saved = parse_job((*header)->job_text, "saved job");
+  auto saved = parse_stored_job((*header)->job_text, "saved job");
   if (!saved) return saved.error();
   return continued(std::move(job), *saved);
 }
@@ -186,6 +183,10 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   if (auto same = check_job(store, saved, plan.job, state.parameters.size()); !same)
     return same.error();
   state.run = saved.run;
+  if (plan.job.has_retired_rule)
+    state.obstacle =
+        "its voting rule was removed in version 0.12; to train its model further, begin a new run "
+        "with that file as model.start (docs/older-versions.md)";
   if (!saved.normalisation.empty()) {
     auto normalisation = unpack_normalisation(saved.normalisation);
     if (!normalisation) return normalisation.error();
@@ -253,15 +254,6 @@ Status save(Store& store, const RenameSavedAgent& action) {
 
 Status save(Store& store, const SaveNormalisation& action) {
   return store.save_normalisation(pack_normalisation(action.normalisation));
-}
-
-Status save(Store& store, const SaveDistribution& action) {
-  auto header = store.header();
-  if (!header) return header.error();
-  SIGNET_CHECK(header->has_value(), "a run has been created");
-  auto job = parse_job((*header)->job_text, "saved job");
-  if (!job) return job.error();
-  return store.save_job(canonical_text(decided(*std::move(job), action.distribution)));
 }
 
 Status save(Store& store, const SaveRound& action) {

@@ -43,7 +43,6 @@ Result<RunState> recover(Store& store, RunPlan plan);
 Status save(Store& store, const SaveAgent& action);
 Status save(Store& store, const RenameSavedAgent& action);
 Status save(Store& store, const SaveNormalisation& action);
-Status save(Store& store, const SaveDistribution& action);
 Status save(Store& store, const SaveRound& action);
 Status save(Store& store, const SaveSnapshot& action);
 Status save(Store& store, const SaveHoldout& action);

@@ -48,7 +48,7 @@ struct DataSummary {
   /// Number of held-out samples; none: the version of the agent does not support this.
   std::optional<std::uint64_t> held_out = {};
   /// Number of samples of each label, in the order of `classes` if that has names. Empty if there
-  /// are no labels, or from earlier versions.
+  /// are no labels. It never leaves the board.
   std::vector<std::uint32_t> class_samples = {};
   /// For each entry whose moments are withheld, the values have a size of about 16^(this - 128).
   /// It is 0 for other entries, and empty if there are only those. See rounded().

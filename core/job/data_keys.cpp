@@ -90,20 +90,14 @@ void add_normalise(Keys& keys) {
 void add_distribution(Keys& keys) {
   keys.word<Distribution>(
       {.path = "data.distribution",
-       .description =
-           "How similar the boards' data are. \"equal\": each step is a plain majority "
-           "vote. \"auto\": starts like \"equal\", and adds error feedback if the data "
-           "differ. \"unequal\": an older rule with local steps (docs/older-versions.md). "
-           "This key sets the defaults of "
-           "training.local_steps, training.noise and vote.feedback.",
+       .description = "How similar the boards' data are. \"equal\": each step is a plain majority "
+                      "vote. \"auto\": starts like \"equal\", and adds error feedback if the data "
+                      "differ.",
        .example = "\"auto\"",
        .default_text =
            "\"auto\", or \"equal\" if the job sets certain voting keys (see docs/voting.md)",
-       // A job that states "auto" makes the boards send the counts of their classes.
        .unset_in_sample = true},
-      {{"equal", Distribution::Equal},
-       {"unequal", Distribution::Unequal},
-       {"auto", Distribution::Auto}},
+      {{"equal", Distribution::Equal}, {"auto", Distribution::Auto}},
       [](auto& job) -> auto& { return job.distribution; });
 }
 

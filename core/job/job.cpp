@@ -13,6 +13,8 @@
 #include "core/job/open_sizes.hpp"
 #include "core/job/privacy_keys.hpp"
 #include "core/job/result_stops.hpp"
+#include "core/job/retired_keys.hpp"
+#include "core/job/vote_method.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {
@@ -35,19 +37,10 @@ Normalise usual_normalisation(const Job& job) {
   return columns ? Normalise::Feature : Normalise::All;
 }
 
-/// The default of data.distribution: auto, unless a key selects a rule, or a rate that is made for
-/// the plain majority.
-Distribution usual_distribution(Job job) {
-  job.distribution = Distribution::Auto;
-  const bool plain = job.rate.controller == ControllerKind::Paper || job.tie != TieRule::Random ||
-                     std::holds_alternative<BySecant>(job.rate.smoothness);
-  return chooses_rule(job) && !plain ? Distribution::Auto : Distribution::Equal;
-}
-
 /// The scale of a trainer's loss is unknown, so that L = d may be far off.
 void derive_smoothness(Job& job) {
   if (external_parameters(job.model) == 0 || job.rate.controller != ControllerKind::Guarded ||
-      !votes_on_gradients(job) || job.privacy.enabled())
+      vote_method(job).votes_on != VotesOn::Gradients)
     return;
   job.rate.smoothness = BySecant{};
   job.smoothness_follows = true;
@@ -91,13 +84,12 @@ std::size_t outputs_of(const Job& job) {
 }
 
 void derive_plan(Job& job) {
-  job.feedback = vote_feedback(job);  // before the plan, which depends on it
-  const VotePlan plan = vote_plan(job);
-  job.training.local_steps = plan.local_steps;
+  const VoteMethod method = vote_method(job);
+  job.feedback = job.feedback.value_or(FeedbackKind::None);
+  job.training.local_steps = method.local_steps;
   // The rate of rotated votes follows from the terms of each round.
-  if (!rotates_votes(job)) job.training.local_rate = plan.local_rate;
-  job.training.noise = plan.noise;
-  job.training.error_feedback = plan.error_feedback;
+  if (method.rule != RuleKind::Rotated)
+    job.training.local_rate = job.training.local_rate.value_or(kLocalRate);
 }
 
 /// Derives omitted values from other keys.
@@ -109,8 +101,10 @@ void derive(Job& job) {
   if (job.rate.controller == ControllerKind::InverseSqrt && job.rate.value == 0) job.rate.value = 1;
 }
 
-Job derived(Job job) {
+/// With all defaults, so that a change of data.distribution shows as that key alone.
+Job for_comparison(Job job) {
   derive(job);
+  derive_plan(job);
   return job;
 }
 
@@ -161,24 +155,9 @@ Job sample() {
 
 }  // namespace job_detail
 
-bool chooses_rule(const Job& job) {
-  const TrainingSpec& training = job.training;
-  return job.distribution == Distribution::Auto && !job.feedback &&
-         job.weights == VoteWeights::Equal && training.zero == ZeroRule::Random &&
-         training.local_steps.value_or(1) == 1 && !training.noise && !training.error_feedback;
-}
-
-bool probes_trainers(const Job& job) {
-  return external_parameters(job.model) > 0 &&
-         std::holds_alternative<BySecant>(job.rate.smoothness);
-}
-
-bool may_orthogonalise(const Job& job) {
-  if (rotates_votes(job)) return external_parameters(job.model) > 0;
-  return external_parameters(job.model) > 0 && !job.privacy.enabled() &&
-         vote_plan(job).local_steps == 1 && vote_feedback(job) != FeedbackKind::Remainder &&
-         job.weights == VoteWeights::Equal && job.rate.controller != ControllerKind::Paper &&
-         job.training.zero == ZeroRule::Random && job.tie == TieRule::Random;
+Job derived(Job job) {
+  job_detail::derive(job);
+  return job;
 }
 
 Duration evaluation_deadline(const Job& job, std::uint64_t held_out) {
@@ -187,41 +166,11 @@ Duration evaluation_deadline(const Job& job, std::uint64_t held_out) {
   return job.round.deadline_max * static_cast<Duration::rep>(batches);
 }
 
-FeedbackKind vote_feedback(const Job& job) {
-  const bool usual =
-      job.distribution == Distribution::Unequal && !job.training.error_feedback.has_value();
-  return job.feedback.value_or(usual ? FeedbackKind::Remainder : FeedbackKind::None);
-}
-
-VotePlan vote_plan(const Job& job) {
-  // Measured with `./dev paper unequal`; docs/voting.md explains the values.
-  constexpr VotePlan unequal{10, 0.02, 2, 0.5};
-  constexpr double kLocalRateWithFeedback = 0.05;
-  constexpr VotePlan rotated{.local_steps = 10};
-  VotePlan plan = job.distribution == Distribution::Unequal ? unequal : VotePlan{};
-  if (rotates_votes(job)) plan = rotated;
-  const TrainingSpec& training = job.training;
-  plan.local_steps = training.local_steps.value_or(plan.local_steps);
-  const bool feedback = vote_feedback(job) != FeedbackKind::None;
-  if (feedback && plan.local_steps > 1 && !rotates_votes(job))
-    plan.local_rate = kLocalRateWithFeedback;
-  plan.local_rate = training.local_rate.value_or(plan.local_rate);
-  plan.noise = training.noise.value_or(plan.noise);
-  // One side is enough.
-  if (feedback) plan.error_feedback = 0;
-  plan.error_feedback = training.error_feedback.value_or(plan.error_feedback);
-  return plan;
-}
-
-bool votes_on_gradients(const Job& job) {
-  return vote_plan(job).local_steps == 1 && !rotates_votes(job);
-}
-
 bool operator==(const Job& a, const Job& b) {
-  const auto& [name, seed, data, normalise, follows, distribution, distribution_follows, model,
-               start, training, tie, weights, feedback, feedback_follows, local_rate_follows,
-               momentum_follows, smoothness_follows, rate, round, stop, state, evaluate, privacy,
-               continues, orthogonal, outcome_follows] = a;
+  const auto& [name, seed, data, normalise, follows, distribution, model, start, training, tie,
+               weights, feedback, momentum_follows, smoothness_follows, rate, round, stop, state,
+               evaluate, privacy, continues, orthogonal, outcome_follows, has_retired_rule,
+               ignored_keys] = a;
   return data == b.data && privacy == b.privacy && continues == b.continues &&
          orthogonal == b.orthogonal &&
          job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
@@ -229,7 +178,7 @@ bool operator==(const Job& a, const Job& b) {
                   stop, state, evaluate) == std::tie(b.name, b.seed, b.normalise, b.distribution,
                                                      b.start, b.training, b.tie, b.weights, b.rate,
                                                      b.round, b.stop, b.state, b.evaluate) &&
-         vote_feedback(a) == vote_feedback(b);
+         feedback.value_or(FeedbackKind::None) == b.feedback.value_or(FeedbackKind::None);
 }
 
 namespace job_detail {
@@ -246,13 +195,28 @@ void slow_heartbeats(RoundSpec& round, std::int64_t agents) {
 /// A slow board gets as much time for each local step as it would for a single gradient.
 void allow_for_local_steps(Job& job) {
   RoundSpec& round = job.round;
-  const auto steps = static_cast<Duration::rep>(vote_plan(job).local_steps);
+  const auto steps = static_cast<Duration::rep>(vote_method(job).local_steps);
   round.deadline_min =
       std::clamp(round.deadline_max, round.deadline_min, steps * round.deadline_min);
 }
 
+/// Where the text of a job comes from.
+enum class JobSource { User, Stored };
+
+void retire_keys(config::Table& document, JobSource source, Job& job, config::Problems& problems) {
+  for (const auto& [path, line, refusal] : take_retired_job_keys(document)) {
+    if (refusal.empty()) {
+      job.ignored_keys.push_back(path);
+    } else if (source == JobSource::Stored) {
+      job.has_retired_rule = true;
+    } else {
+      problems.add(line, path, refusal);
+    }
+  }
+}
+
 /// `agents` will replace round.agents. For `read_file`, see expand_external_model().
-Result<Job> parse(std::string_view text, const std::string& file,
+Result<Job> parse(std::string_view text, const std::string& file, JobSource source,
                   std::optional<std::int64_t> agents, const ReadFile& read_file) {
   auto document = config::parse_document(text, file);
   if (!document) return document.error();
@@ -260,19 +224,15 @@ Result<Job> parse(std::string_view text, const std::string& file,
     return expanded.error();
   Job job;
   config::Problems problems(file);
+  retire_keys(*document, source, job, problems);
   const auto given = job_keys().read(*document, job, problems);
   if (!given.has("round.heartbeat_s") && !given.has("round.silence_s"))
     slow_heartbeats(job.round, agents.value_or(static_cast<std::int64_t>(job.round.agents)));
   job.normalise_follows = !given.has("data.normalise");
-  job.distribution_follows = !given.has("data.distribution");
-  if (job.distribution_follows) job.distribution = job_detail::usual_distribution(job);
-  // Rotated votes are the same for all data, so the run has nothing to find out.
-  if (rotates_votes(job) && job.distribution == Distribution::Auto)
-    job.distribution = Distribution::Equal;
+  job.distribution = job.has_retired_rule ? Distribution::Equal
+                                          : distribution_of(job, given.has("data.distribution"));
   if (!given.has("round.deadline_min_s")) allow_for_local_steps(job);
-  job.feedback_follows = !given.has("vote.feedback") && !given.has("training.error_feedback");
   job.outcome_follows = !given.has("vote.outcome");
-  job.local_rate_follows = !given.has("training.local_rate");
   job.momentum_follows = job.normalise == Normalise::Whiten && !given.has("training.momentum");
   job.smoothness_follows = job.normalise == Normalise::Whiten && !given.has("rate.smoothness");
   if (!given.has("rate.smoothness")) derive_smoothness(job);
@@ -287,35 +247,47 @@ Result<Job> parse(std::string_view text, const std::string& file,
   return job;
 }
 
+Result<Job> load(const std::string& file, JobSource source, const JobOverrides& overrides,
+                 const ReadFile& read_file) {
+  const auto text = read_file(file);
+  if (!text) return text.error();
+  if (text->empty())
+    return Error{ErrorKind::Malformed, file +
+                                           ": is empty; `signet init` or `signet-coordinator "
+                                           "sample-job` prints a job to start from"};
+  auto job = parse(to_text(*text), file, source, overrides.agents, read_file);
+  if (!job) return job.error();
+  if (auto loaded = load_backbone(*job, file, read_file); !loaded) return loaded.error();
+  // Not a rule of every job: agents are told no file of the coordinator's.
+  if (external_parameters(job->model) > 0 && job->start.empty())
+    return Error{ErrorKind::Missing,
+                 file +
+                     ": model.start: is missing, but an external model needs a file with its "
+                     "initial parameters; write one with signet.save() from signet.py"};
+  return with_overrides(*job, overrides);
+}
+
 }  // namespace job_detail
 
 Result<Job> parse_job(std::string_view text, const std::string& file) {
-  return job_detail::parse(text, file, std::nullopt, {});
+  return job_detail::parse(text, file, job_detail::JobSource::User, std::nullopt, {});
+}
+
+Result<Job> parse_stored_job(std::string_view text, const std::string& file) {
+  return job_detail::parse(text, file, job_detail::JobSource::Stored, std::nullopt, {});
 }
 
 Job continued(Job job, const Job& saved) {
   job = with_sizes_of(std::move(job), saved);
   if (job.normalise_follows) job.normalise = saved.normalise;
   job.normalise_follows = false;
-  if (job.feedback_follows) {
-    job.feedback = saved.feedback;
-    job.training.error_feedback = saved.training.error_feedback;
-  }
-  job.feedback_follows = false;
-  if (job.local_rate_follows) job.training.local_rate = saved.training.local_rate;
-  job.local_rate_follows = false;
   if (job.momentum_follows) job.training.momentum = saved.training.momentum;
   if (job.smoothness_follows) job.rate.smoothness = saved.rate.smoothness;
   job.momentum_follows = job.smoothness_follows = false;
-  if (job.outcome_follows || !may_orthogonalise(saved)) job.orthogonal = saved.orthogonal;
+  if (job.outcome_follows || !vote_method(saved).may_orthogonalise)
+    job.orthogonal = saved.orthogonal;
   if (job.distribution == Distribution::Auto) job.distribution = saved.distribution;
-  return job;
-}
-
-Job decided(Job job, Distribution found) {
-  job.distribution = found;
-  job_detail::derive(job);
-  job.orthogonal = job.orthogonal && may_orthogonalise(job);
+  job.has_retired_rule = saved.has_retired_rule;
   return job;
 }
 
@@ -335,22 +307,12 @@ Result<Job> with_overrides(const Job& job, const JobOverrides& overrides) {
 
 Result<Job> load_job(const std::string& file, const JobOverrides& overrides,
                      const ReadFile& read_file) {
-  const auto text = read_file(file);
-  if (!text) return text.error();
-  if (text->empty())
-    return Error{ErrorKind::Malformed, file +
-                                           ": is empty; `signet init` or `signet-coordinator "
-                                           "sample-job` prints a job to start from"};
-  auto job = job_detail::parse(to_text(*text), file, overrides.agents, read_file);
-  if (!job) return job.error();
-  if (auto loaded = load_backbone(*job, file, read_file); !loaded) return loaded.error();
-  // Not a rule of every job: agents are told no file of the coordinator's.
-  if (external_parameters(job->model) > 0 && job->start.empty())
-    return Error{ErrorKind::Missing,
-                 file +
-                     ": model.start: is missing, but an external model needs a file with its "
-                     "initial parameters; write one with signet.save() from signet.py"};
-  return with_overrides(*job, overrides);
+  return job_detail::load(file, job_detail::JobSource::User, overrides, read_file);
+}
+
+Result<Job> load_stored_job(const std::string& file, const JobOverrides& overrides,
+                            const ReadFile& read_file) {
+  return job_detail::load(file, job_detail::JobSource::Stored, overrides, read_file);
 }
 
 Status check_test_data(const Job& job, bool has_test_data) {
@@ -385,19 +347,20 @@ bool has_common_scale(const Job& job) {
 }
 
 std::string canonical_text(const Job& job) {
-  return job_keys().canonical(job_detail::derived(job));
+  return job_keys().canonical(derived(job));
 }
 
 std::string canonical_text_for_run(const Job& job) {
-  return job_keys().canonical(job_detail::derived(job), config::ToAgents::Always);
+  return job_keys().canonical(derived(job), config::ToAgents::Always);
 }
 
 std::string canonical_text_for_offer(const Job& job) {
-  return job_keys().canonical(job_detail::derived(job), config::ToAgents::WithModels);
+  return job_keys().canonical(derived(job), config::ToAgents::WithModels);
 }
 
 std::vector<std::string> changed_keys(const Job& saved, const Job& now) {
-  auto changed = job_keys().changed(job_detail::derived(saved), job_detail::derived(now));
+  auto changed =
+      job_keys().changed(job_detail::for_comparison(saved), job_detail::for_comparison(now));
   // The noise of all votes follows from their number.
   if (saved.privacy.enabled() && saved.stop.rounds != now.stop.rounds)
     changed.emplace_back("stop.rounds");

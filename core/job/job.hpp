@@ -32,9 +32,8 @@ enum class Normalise {
   Level,   ///< each board subtracts its own level; see core/data/levels.hpp
 };
 enum class Distribution {
-  Equal,    ///< all agents have samples of the same population
-  Unequal,  ///< agents have different classes, habits or places
-  Auto,     ///< the run finds out: see chooses_rule()
+  Equal,  ///< all agents have samples of the same population
+  Auto,   ///< the run finds out: see core/job/vote_method.hpp
 };
 enum class Durability { Round, Snapshot };
 enum class VoteWeights {
@@ -43,13 +42,12 @@ enum class VoteWeights {
 };
 
 enum class FeedbackKind {
-  None,       ///< a majority forgets how clearly it was won
-  Remainder,  ///< what majorities leave out is added to later rounds: core/vote/vote_feedback.hpp
-  Carry,      ///< agents carry over what their signs leave out: core/rules/carry.cpp
-  Rotated,    ///< the same with local steps and rotated signs: core/rules/rotated.cpp
+  None,     ///< a majority forgets how clearly it was won
+  Carry,    ///< agents carry over what their signs leave out: core/rules/carry.cpp
+  Rotated,  ///< the same with local steps and rotated signs: core/rules/rotated.cpp
 };
 /// The values of vote.feedback, in the order of FeedbackKind.
-inline constexpr std::array kFeedbackWords{"none", "remainder", "carry", "rotated"};
+inline constexpr std::array kFeedbackWords{"none", "carry", "rotated"};
 
 /// How an agent computes its vote.
 struct TrainingSpec {
@@ -57,27 +55,16 @@ struct TrainingSpec {
   std::size_t micro_batches = 4;  ///< parts of the batch, to estimate the error of signs; >= 2
   double momentum = 0.9;          ///< Signum's beta in [0, 1)
   ZeroRule zero = ZeroRule::Random;
-  // Defaults depend on the job's distribution; see vote_plan().
-  std::optional<std::size_t> local_steps;
-  std::optional<double> local_rate, noise, error_feedback;
-  bool balance_classes = false;        ///< see balancing_offsets()
-  std::optional<double> weight_decay;  ///< see core/rules/weight_decay.hpp
-  bool adapt = false;                  ///< see agent/trainer/adaptation.hpp
+  std::optional<std::size_t> local_steps;  ///< see vote_method()
+  std::optional<double> local_rate;        ///< of local layers; the default is kLocalRate
+  bool balance_classes = false;            ///< see balancing_offsets()
+  std::optional<double> weight_decay;      ///< see core/rules/weight_decay.hpp
+  bool adapt = false;                      ///< see agent/trainer/adaptation.hpp
 
   bool operator==(const TrainingSpec&) const = default;
 };
 
-/// Settings of a vote for different data, with all defaults resolved (docs/voting.md).
-struct VotePlan {
-  /// 1: the agent votes on its gradient or momentum. More: it votes on the change of its parameters
-  /// after this number of SGD steps, each with its own batch.
-  std::size_t local_steps = 1;
-  double local_rate = 0.02;   ///< learning rate of these steps; gradients are clipped to 10
-  double noise = 0;           ///< width of the noise before taking signs, in mean absolute values
-  double error_feedback = 0;  ///< part of the signs' error that the next vote includes, in [0, 1]
-
-  bool operator==(const VotePlan&) const = default;
-};
+inline constexpr double kLocalRate = 0.02;
 
 /// Limit of features with their own mean and variance (Normalise::Feature), because each agent
 /// sends them in one message.
@@ -160,8 +147,6 @@ struct Job {
   /// its initial value.
   bool normalise_follows = false;
   Distribution distribution = Distribution::Equal;
-  /// The job file omits `distribution`.
-  bool distribution_follows = false;
   ModelSpec model;
   /// A safetensors file with the initial layers, relative to the folder of the job file; "": random
   /// initial parameters.
@@ -169,15 +154,10 @@ struct Job {
   TrainingSpec training;
   TieRule tie = TieRule::Random;
   VoteWeights weights = VoteWeights::Equal;
-  std::optional<FeedbackKind> feedback;  ///< see vote_feedback()
-  /// The job file has neither `vote.feedback` nor `training.error_feedback`. A saved run keeps
-  /// both.
-  bool feedback_follows = false;
-  /// The job file has no `training.local_rate`. A saved run keeps its own.
-  bool local_rate_follows = false;
+  std::optional<FeedbackKind> feedback;
   /// The job is whitened, and its file omits `training.momentum` or `rate.smoothness`; see
   /// with_short_run_defaults(). The smoothness of an external model follows too; see
-  /// probes_trainers(). A saved run keeps its own.
+  /// VoteMethod::probes(). A saved run keeps its own.
   bool momentum_follows = false, smoothness_follows = false;
   RateSpec rate;
   RoundSpec round;
@@ -188,38 +168,22 @@ struct Job {
   bool continues = false;        ///< a retraining starts from the last good model
   bool orthogonal = false;       ///< vote.outcome; see core/vote/orthogonal.hpp
   bool outcome_follows = false;  ///< see with_outcome_for()
+  /// A stored job whose voting rule no longer exists; see core/job/retired_keys.hpp. Its other keys
+  /// still describe its data and model.
+  bool has_retired_rule = false;
+  std::vector<std::string> ignored_keys = {};  ///< retired ones, whose values had no effect
 };
 
 /// `job` for continuing the run of `saved`. Omitted keys whose default depends on the version or on
 /// the number of rounds keep the values of the run.
 Job continued(Job job, const Job& saved);
 
-/// True if the run begins with the plain majority and may change to votes with a carry: the job has
-/// Distribution::Auto, and no key that belongs to another rule. Other jobs with Distribution::Auto,
-/// and those with older agents, are decided() before the first round, by the agents' classes.
-bool chooses_rule(const Job& job);
-
-/// True if the job has vote.feedback = "rotated".
-inline bool rotates_votes(const Job& job) {
-  return job.feedback == FeedbackKind::Rotated;
-}
-
-/// True if agents are to measure the smoothness of an external model, which is the default. They
-/// learn that from VoteTerms::secant, because older agents would take the key for a reason to send
-/// no density.
-bool probes_trainers(const Job& job);
-
-/// True if the model is external, and no key rules out an orthogonal outcome. Rotated votes on a
-/// built-in model always have that outcome, without Job::orthogonal.
-bool may_orthogonalise(const Job& job);
-
 /// The time that a board may take to evaluate a model on `held_out` samples: round.deadline_max_s.
 /// A trainer gets that for each batch, but for 100 at most, because a board may claim any number.
 Duration evaluation_deadline(const Job& job, std::uint64_t held_out);
 
-/// `job` with the distribution that was found for Distribution::Auto, and the defaults of omitted
-/// keys that follow from it.
-Job decided(Job job, Distribution found);
+/// `job` with the values that follow from its other keys; see parse_job().
+Job derived(Job job);
 
 /// Number of inputs with their own mean and deviation if data.normalise is feature: those of one
 /// row if samples are windows.
@@ -235,19 +199,9 @@ inline bool normalises_on_boards(const Job& job) {
 /// True if the inputs have one unit, as pixels do.
 bool has_common_scale(const Job& job);
 
-/// The vote settings of a job. Omitted keys have the defaults of its distribution.
-VotePlan vote_plan(const Job& job);
-
-/// True if the job has neither several local steps nor rotated votes.
-bool votes_on_gradients(const Job& job);
-
 /// False if boards get the last model of a run, not its best one: with an open horizon, an earlier
 /// model may be of other data, and local layers fit only the last one.
 bool may_offer_earlier_model(const Job& job);
-
-/// `vote.feedback` of a job. If it is omitted, the coordinator keeps what majorities leave out with
-/// unequal data, unless the agents are told to do so (`training.error_feedback`).
-FeedbackKind vote_feedback(const Job& job);
 
 /// True if all keys are equal. Ignores the line numbers of layers, which only errors use.
 bool operator==(const Job& a, const Job& b);
@@ -263,10 +217,12 @@ struct JobOverrides {
 /// key, wrong type, out of range) or Mismatch (only contradictions between keys). The message has a
 /// line "file:line: key: error" for each error.
 ///
-/// Derived values: those of vote_plan(); normalise, if it is omitted; rate.value is 1 for
+/// Derived values: the local steps and their rate; normalise, if it is omitted; rate.value is 1 for
 /// inverse_sqrt; data.input is model.input; model.outputs is data.classes, the number of
 /// data.targets, or, for a reconstruction, the size of the input.
 Result<Job> parse_job(std::string_view text, const std::string& file);
+/// The same for a job that was saved with a run or a model. It may have a retired rule.
+Result<Job> parse_stored_job(std::string_view text, const std::string& file);
 
 /// Checks each override with the limits of its key. Fails with Malformed and a line "--agents:
 /// error" for each error.
@@ -275,6 +231,9 @@ Status check_overrides(const JobOverrides& overrides);
 /// Reads and parses a job file. Fails like read_file(), parse_job() and with_overrides().
 Result<Job> load_job(const std::string& file, const JobOverrides& overrides,
                      const ReadFile& read_file);
+/// The same for the job file of an earlier run. It may have a retired rule.
+Result<Job> load_stored_job(const std::string& file, const JobOverrides& overrides,
+                            const ReadFile& read_file);
 
 /// Fails with Mismatch when there is no test data, no board holds out samples, and a stop condition
 /// of the job needs one of both; and when there is test data for a model with local layers.

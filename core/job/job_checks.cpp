@@ -17,6 +17,7 @@
 #include "core/job/privacy_checks.hpp"
 #include "core/job/result_stops.hpp"
 #include "core/job/rotated_checks.hpp"
+#include "core/job/vote_method.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {
@@ -407,33 +408,20 @@ void check_training(const Job& job, Rules& rules) {
 void check_vote(const Job& job, Rules& rules) {
   for (const auto& [key, what] : rotated_conflicts(job))
     rules.need(false, {key, "vote.feedback"}, what);
-  if (rotates_votes(job)) return;
+  const VoteMethod method = vote_method(job);
+  if (method.rule == RuleKind::Rotated) return;
   const auto& training = job.training;
   const auto kind = job.rate.controller;
-  const bool carries = vote_feedback(job) == FeedbackKind::Carry;
+  const bool carries = method.rule == RuleKind::Carry;
   rules.need(
       !carries || job.weights == VoteWeights::Equal, {"vote.weights", "vote.feedback"},
       "is \"mismatch\", which cannot be combined with vote.feedback = \"carry\": use \"equal\"");
   rules.need(!carries || training.zero == ZeroRule::Random, {"training.zero", "vote.feedback"},
              "is \"abstain\", but with vote.feedback = \"carry\" agents must vote on every "
              "parameter: use \"random\"");
-  rules.need(!job.orthogonal || may_orthogonalise(job), {"vote.outcome"},
-             "is \"orthogonal\", which needs an external model without privacy, local steps or "
+  rules.need(!job.orthogonal || method.may_orthogonalise, {"vote.outcome"},
+             "is \"orthogonal\", which needs an external model without privacy or "
              "another rule for the votes (docs/voting.md): remove the key");
-  // With auto, the data may be found to be unequal.
-  const bool automatic = job.distribution == Distribution::Auto;
-  const bool gradients =
-      vote_plan(automatic ? decided(job, Distribution::Unequal) : job).local_steps == 1;
-  rules.need(kind != ControllerKind::Paper || gradients,
-             {"rate.controller", "training.local_steps", "data.distribution"},
-             "is \"paper\", which works only with one local step per round, but agents may take "
-             "several: use \"guarded\", or set training.local_steps = 1");
-  // Trainers report no classes, by which auto could choose local steps.
-  const bool probed = probes_trainers(job) && vote_plan(job).local_steps == 1;
-  rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) || gradients || probed,
-             {"rate.smoothness", "training.local_steps", "data.distribution"},
-             "is \"secant\", which works only with one local step per round, but agents may take "
-             "several: leave rate.smoothness out, or set training.local_steps = 1");
   rules.need(!std::holds_alternative<BySecant>(job.rate.smoothness) ||
                  kind == ControllerKind::Paper || kind == ControllerKind::Guarded,
              {"rate.smoothness", "rate.controller"},

@@ -124,62 +124,34 @@ KeyInfo research(KeyInfo info) {
   return info;
 }
 
-KeyInfo by_distribution(const char* path, const char* description, const char* equal,
-                        const char* unequal) {
-  KeyInfo info{path, description, unequal};
-  info.default_text = std::string(equal) + ", or " + unequal + " with unequal data";
-  return research(info);
-}
-
 void add_local(Keys& keys) {
   keys.integer(
       research({.path = "training.local_steps",
                 .description =
-                    "Local steps per round. With 1, agents vote on their gradient. With more, each "
-                    "agent "
-                    "takes that many steps on separate batches and votes on the resulting change.",
+                    "Local steps per round, for vote.feedback = \"rotated\": each agent takes that "
+                    "many steps on separate batches, and votes on the resulting change.",
                 .example = "10",
-                .default_text = "1, or 10 with vote.feedback = \"rotated\" or unequal data"}),
+                .default_text = "10 with vote.feedback = \"rotated\", otherwise 1"}),
       {1, 10000, "steps"}, [](auto& job) -> auto& { return job.training.local_steps; });
   keys.number(
       research({.path = "training.local_rate",
-                .description = "Learning rate of the local steps. The gradient of each local step "
-                               "is clipped to a norm of 10.",
+                .description = "Learning rate of the layers with trainable = \"local\".",
                 .example = "0.02",
-                .default_text = "0.02, or 0.05 if local steps are combined with vote.feedback"}),
+                .default_text = "0.02"}),
       {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
-  keys.number(
-      by_distribution(
-          "training.noise",
-          "Range of the random noise that an agent adds to its update before taking signs, as a "
-          "multiple of the update's mean absolute value. With \"unequal\" data, all agents base "
-          "the range on the median agent's update. The noise flips the signs of "
-          "small entries more often than those of large entries.",
-          "0", "2"),
-      {0, 100, ""}, [](auto& job) -> auto& { return job.training.noise; });
-  keys.number(
-      research({.path = "training.error_feedback",
-                .description = "Fraction of a vote's rounding error (from keeping only the signs) "
-                               "that an agent adds to its next vote.",
-                .example = "0.5",
-                .default_text = "0, or 0.5 with unequal data and vote.feedback = \"none\""}),
-      {0, 1, ""}, [](auto& job) -> auto& { return job.training.error_feedback; });
 }
 
-/// None is only written where it differs from an omitted key, so that earlier versions can read
-/// all jobs of agents.
+/// None is not written, because data.distribution = "equal" says the same.
 Key<Job> feedback_key() {
   static const std::vector<std::string> words(kFeedbackWords.begin(), kFeedbackWords.end());
   KeyInfo info{
       "vote.feedback",
       "\"rotated\" is the voting rule for slow links: boards take local steps between votes, so a "
-      "quarter of stop.rounds is usually enough (docs/learning.md). The other words choose who "
-      "adds "
-      "the rounding error of a vote to later rounds: nobody (\"none\"), the coordinator "
-      "(\"remainder\") or each agent (\"carry\"). They replace training.error_feedback; do not set "
-      "them if data.distribution is \"auto\".",
+      "quarter of stop.rounds is usually enough (docs/learning.md). With \"carry\", each agent "
+      "adds the rounding error of its vote to later rounds from the start. With \"none\", it never "
+      "does.",
       "\"rotated\""};
-  info.default_text = "\"none\", or \"remainder\" with unequal data";
+  info.default_text = "follows from data.distribution";
   info.type = "word";
   info.allowed = config::join(words);
   return {research(info),
@@ -189,8 +161,7 @@ Key<Job> feedback_key() {
           },
           [](const Job& job) {
             const auto word = static_cast<std::size_t>(job.feedback.value_or(FeedbackKind::None));
-            const bool stated = job.feedback && job.distribution == Distribution::Auto;
-            return word > 0 || stated ? config::toml_text(words[word]) : std::string();
+            return word > 0 ? config::toml_text(words[word]) : std::string();
           }};
 }
 
@@ -223,7 +194,7 @@ void add_training(Keys& keys) {
       {{"no", false}, {"yes", true}}, [](auto& job) -> auto& { return job.training.adapt; });
   keys.number(
       research({"training.momentum",
-                "Weight of earlier gradients in a vote; only used with local_steps = 1. A whitened "
+                "Weight of earlier gradients in a vote; not used by rotated votes. A whitened "
                 "run of under 200 rounds has a lower default (docs/voting.md)."}),
       {0, 1, "", false, true}, [](auto& job) -> auto& { return job.training.momentum; });
   keys.word<ZeroRule>(

@@ -47,7 +47,7 @@ Status load_backbone(Job& job, const std::string& job_file, const ReadFile& read
   if (job.privacy.enabled() && job.model.input.empty()) {  // no board will send it
     job.model.input = job.data.input = {*features};
     derive_last_units(job);
-    job = decided(job, job.distribution);
+    job = derived(job);
     return {};
   }
   if (job.model.input.empty() || job.model.input == std::vector{*features}) return {};

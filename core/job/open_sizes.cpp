@@ -169,7 +169,7 @@ Result<Job> with_sizes(const Job& job, std::span<const DataSizes> boards, const 
   config::Problems problems("after inferring sizes from the boards' data");
   check_job(sized, {}, problems);
   if (!problems.none()) return problems.to_error();
-  sized = decided(std::move(sized), job.distribution);
+  sized = derived(std::move(sized));
   if (const auto network = Network::create(sized.model); !network)
     return open_sizes_detail::misfit("the samples have the shape " + shape_text(sized.model.input) +
                                      ": " + network.error().message);
@@ -203,8 +203,7 @@ Job with_sizes_of(Job job, const Job& saved) {
   if (open_sizes_detail::counts_classes(job) && saved.data.classes > 0)
     open_sizes_detail::open_layer(job.model)->units = job.data.classes = saved.data.classes;
   derive_last_units(job);
-  const Distribution distribution = job.distribution;
-  return decided(std::move(job), distribution);
+  return derived(std::move(job));
 }
 
 }  // namespace signet

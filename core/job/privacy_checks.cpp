@@ -127,12 +127,8 @@ void check_rule(const Job& job, Conflicts& conflicts) {
     conflicts.refuse(found, key, "private jobs use a fixed training method and voting rule",
                      "remove the key");
   };
-  own_rule(job.distribution == Distribution::Unequal, "data.distribution");
   // See rotated_conflicts() for that rule.
-  own_rule(vote_feedback(job) != FeedbackKind::Carry && !rotates_votes(job), "vote.feedback");
-  own_rule(training.local_steps.value_or(1) > 1, "training.local_steps");
-  own_rule(training.noise > 0.0, "training.noise");
-  own_rule(training.error_feedback > 0.0, "training.error_feedback");
+  own_rule(job.feedback == FeedbackKind::None, "vote.feedback");
   own_rule(training.weight_decay > 0.0, "training.weight_decay");
   conflicts.refuse(job.rate.controller == ControllerKind::Paper, "rate.controller",
                    "\"paper\" needs estimates without noise", "remove the key");

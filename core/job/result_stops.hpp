@@ -6,11 +6,12 @@
 #include <string>
 
 #include "core/job/job.hpp"
+#include "core/job/vote_method.hpp"
 
 namespace signet {
 
 inline bool has_swinging_loss(const Job& job) {
-  return rotates_votes(job) && !has_accuracy(job.model.loss);
+  return vote_method(job).rule == RuleKind::Rotated && !has_accuracy(job.model.loss);
 }
 
 /// True if the job has one of the two keys, and does not ignore it.

@@ -2,13 +2,14 @@
 
 #include <variant>
 
+#include "core/job/vote_method.hpp"
 #include "core/model/network.hpp"
 
 namespace signet {
 
 std::vector<RotatedConflict> rotated_conflicts(const Job& job) {
   std::vector<RotatedConflict> all;
-  if (!rotates_votes(job)) return all;
+  if (vote_method(job).rule != RuleKind::Rotated) return all;
   const auto refuse = [&all](bool found, const char* key, const std::string& because) {
     if (found)
       all.push_back({key, "cannot be combined with vote.feedback = \"rotated\", because " +
@@ -26,9 +27,6 @@ std::vector<RotatedConflict> rotated_conflicts(const Job& job) {
          "the rate of that rule follows from the mismatches between the votes");
   refuse(training.local_rate && !has_local_layers(job.model), "training.local_rate",
          "the length of the local steps follows from the learning rate");
-  refuse(training.noise > 0.0, "training.noise", "the rotation takes the place of noise");
-  refuse(training.error_feedback > 0.0, "training.error_feedback",
-         "that rule has its own error feedback");
   refuse(training.zero != ZeroRule::Random, "training.zero",
          "a rotated sign belongs to no single parameter");
   refuse(job.tie != TieRule::Random, "vote.tie", "a rotated sign belongs to no single parameter");

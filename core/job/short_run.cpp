@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "core/job/vote_method.hpp"
+
 namespace signet {
 
 namespace {
@@ -10,7 +12,8 @@ namespace {
 constexpr std::uint64_t kUsualRounds = 200;
 
 bool may_hasten(const Job& job) {
-  return job.stop.rounds < kUsualRounds && job.start.empty() && votes_on_gradients(job) &&
+  return job.stop.rounds < kUsualRounds && job.start.empty() &&
+         vote_method(job).rule != RuleKind::Rotated &&
          job.rate.controller == ControllerKind::Guarded && job.rate.horizon == Horizon::Rounds;
 }
 

@@ -88,28 +88,6 @@ inline Word momentum_block(float* m, const float* g, float beta, Word* positive)
   return join(low, momentum_half(m + 32, g + 32, beta), positive);
 }
 
-// The step gets the sign of the sum, so that one subtraction serves both signs.
-inline __m256 error_eighth(float* e, const float* g, float scale, int eighth) {
-  const __m256 sum = _mm256_add_ps(load8(e, eighth), load8(g, eighth));
-  const __m256 sign = _mm256_and_ps(sum, _mm256_set1_ps(-0.0F));
-  const __m256 left = _mm256_sub_ps(sum, _mm256_or_ps(_mm256_set1_ps(scale), sign));
-  const __m256 moves = _mm256_castsi256_ps(signed_lanes(sum));
-  _mm256_storeu_ps(e + 8 * eighth, _mm256_blendv_ps(sum, left, moves));
-  return sum;
-}
-
-inline Signs32 error_half(float* e, const float* g, float scale) {
-  const __m256 a = error_eighth(e, g, scale, 0), b = error_eighth(e, g, scale, 1);
-  const __m256 c = error_eighth(e, g, scale, 2), d = error_eighth(e, g, scale, 3);
-  return pack_vectors(a, b, c, d);
-}
-
-template <bool>
-inline Word error_block(float* e, const float* g, float scale, Word* positive) {
-  const Signs32 low = error_half(e, g, scale);
-  return join(low, error_half(e + 32, g + 32, scale), positive);
-}
-
 // x - eta where the bit is 1, x + eta where it is 0: the bit becomes the sign of eta.
 inline __m256 stepped(__m256 x, float eta, Word minus, int eighth) {
   const __m256 flip =

@@ -71,24 +71,6 @@ inline Word momentum_block(float* m, const float* g, float beta, Word* positive)
   return pack_vectors(a, b, c, d, positive);
 }
 
-// The step gets the sign of the sum, so that one subtraction serves both signs.
-template <bool kFar>
-inline __m512 error_quarter(float* e, const float* g, __m512 scale, int quarter) {
-  const __m512 sum = _mm512_add_ps(load16<kFar>(e, quarter), load16<kFar>(g, quarter));
-  const __m512 step = _mm512_or_ps(scale, _mm512_and_ps(sum, _mm512_set1_ps(-0.0F)));
-  const __mmask16 moves = _mm512_knot(signless(sum));
-  _mm512_storeu_ps(e + 16 * quarter, _mm512_mask_sub_ps(sum, moves, sum, step));
-  return sum;
-}
-
-template <bool kFar>
-inline Word error_block(float* e, const float* g, float scale, Word* positive) {
-  const __m512 step = _mm512_set1_ps(scale);
-  const __m512 a = error_quarter<kFar>(e, g, step, 0), b = error_quarter<kFar>(e, g, step, 1);
-  const __m512 c = error_quarter<kFar>(e, g, step, 2), d = error_quarter<kFar>(e, g, step, 3);
-  return pack_vectors(a, b, c, d, positive);
-}
-
 inline void step_block(float* x, float eta, Word signs) {
   const __m512 up = _mm512_set1_ps(eta), down = _mm512_set1_ps(-eta);
   for (int k = 0; k < 4; ++k) {

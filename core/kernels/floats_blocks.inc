@@ -1,6 +1,6 @@
 // Shared by the hand-written float kernels: the loop over blocks of 64 coordinates, and the tail,
-// which is processed in a copy. The including file defines pack_block, momentum_block, error_block,
-// step_block and step_block_except for exactly 64 coordinates. The first three may have a variant
+// which is processed in a copy. The including file defines pack_block, momentum_block, step_block
+// and step_block_except for exactly 64 coordinates. The first two may have a variant
 // <true> for data from memory.
 
 // Floats that apply_and_digest() updates and then hashes at a time: 4 KiB, which stay in the
@@ -123,28 +123,6 @@ bool pack_momentum(float* momentum, const float* gradient, float beta, std::size
   zero[blocks] = momentum_block<false>(m.values, g.values, beta, positive + blocks) &
                  ((Word{1} << (count - whole)) - 1);
   copy_back(momentum + whole, m, count - whole);
-  return (any | zero[blocks]) != 0;
-}
-
-bool pack_error_feedback(float* error, const float* gradient, float scale, std::size_t count,
-                         Word* positive, Word* zero) {
-  const std::size_t blocks = count / 64, whole = 64 * blocks;
-  const Word any = pack_blocks(
-      blocks, positive, zero,
-      [=](std::size_t b, Word* up) SIGNET_INLINE_LAMBDA {
-        fetch_ahead(error + 64 * b, kAheadOfTwo);
-        fetch_ahead(gradient + 64 * b, kAheadOfTwo);
-        return error_block<false>(error + 64 * b, gradient + 64 * b, scale, up);
-      },
-      [=](std::size_t b, Word* up) SIGNET_INLINE_LAMBDA {
-        return error_block<true>(error + 64 * b, gradient + 64 * b, scale, up);
-      });
-  if (count == whole) return any != 0;
-  Tail e = copy_tail(error + whole, count - whole);
-  const Tail g = copy_tail(gradient + whole, count - whole);
-  zero[blocks] = error_block<false>(e.values, g.values, scale, positive + blocks) &
-                 ((Word{1} << (count - whole)) - 1);
-  copy_back(error + whole, e, count - whole);
   return (any | zero[blocks]) != 0;
 }
 

@@ -128,25 +128,6 @@ inline Word momentum_block(float* m, const float* g, float beta, Word* positive)
   return join(low, momentum_half(m + 32, g + 32, beta), positive);
 }
 
-// The step gets the sign of the sum, so that one subtraction serves both signs.
-inline Gathered error_half(float* e, const float* g, float scale) {
-  const uint32x4_t top = vdupq_n_u32(0x80000000U);
-  Gathered all{vdupq_n_u32(0), vdupq_n_u32(0)};
-  for (int k = 8; k-- > 0;) {
-    const float32x4_t sum = add(load4(e, k), load4(g, k));
-    const float32x4_t step = vbslq_f32(top, sum, vdupq_n_f32(scale));
-    vst1q_f32(e + 4 * k, vbslq_f32(signed_lanes(sum), subtract(sum, step), sum));
-    gather(all, sum);
-  }
-  return all;
-}
-
-template <bool>
-inline Word error_block(float* e, const float* g, float scale, Word* positive) {
-  const Gathered low = error_half(e, g, scale);
-  return join(low, error_half(e + 32, g + 32, scale), positive);
-}
-
 // Moves the bits of the last four of 32 coordinates to the top of the lanes. A further shift by 4
 // gives the previous four.
 inline uint32x4_t last_to_top(Word bits) {

@@ -46,30 +46,6 @@ inline std::uint32_t choose(std::uint32_t mask, std::uint32_t a, std::uint32_t b
   return (a & mask) | (b & ~mask);
 }
 
-// The step gets the sign bit of p, so that one subtraction serves both signs.
-inline float without_sign(float p, float scale) {
-  std::uint32_t bits = 0, step_bits = 0, moved_bits = 0;
-  __builtin_memcpy(&bits, &p, sizeof bits);
-  __builtin_memcpy(&step_bits, &scale, sizeof step_bits);
-  step_bits |= bits & 0x80000000U;
-  float step = 0;
-  __builtin_memcpy(&step, &step_bits, sizeof step);
-  const float moved = p - step;
-  __builtin_memcpy(&moved_bits, &moved, sizeof moved_bits);
-  const std::uint32_t has_sign = (p > 0.0F ? 1U : 0U) | (p < 0.0F ? 1U : 0U);
-  bits = choose(0U - has_sign, moved_bits, bits);
-  __builtin_memcpy(&p, &bits, sizeof p);
-  return p;
-}
-
-bool pack_error_feedback(float* error, const float* gradient, float scale, std::size_t count,
-                         Word* positive, Word* zero) {
-  for (std::size_t i = 0; i < count; ++i) error[i] = error[i] + gradient[i];
-  const bool any = pack_signs(error, count, positive, zero);
-  for (std::size_t i = 0; i < count; ++i) error[i] = without_sign(error[i], scale);
-  return any;
-}
-
 // Without branches: they could not be predicted, and would make this 20 times slower. The sign
 // becomes the sign bit of eta. Ties are selected by bits, because even x - 0 changes a signalling
 // NaN.

@@ -50,53 +50,6 @@ struct Foreseen {
   std::uint64_t* margin;  ///< sum over coordinates of |2 count - total|; may be null
 };
 
-/// What the majorities of earlier rounds left out of their votes: one integer r in [-128, 127] per
-/// coordinate. An integer r stands for r + 1/2, so that none is 0 and all have a sign. Each 512
-/// coordinates have planes of 64 bytes, which follow each other, in one of two forms:
-/// - settled: plane p of kRemainderPlanes has bit p of r in two's complement.
-/// - due: the outcome of the last round has not been taken out yet. The last of kDuePlanes has the
-///   bits b of a vote, the others those of an integer u. With x = u + 2^(up + 1) b, r is x - paid
-///   where x >= 0, and x + paid elsewhere; beyond [-128, 127] it is the nearest bound.
-struct Remainders {
-  const Word* words;  ///< remainder_words(), the padding 0
-  bool due;
-  unsigned up;         ///< 0 to 6
-  std::uint64_t paid;  ///< at most 127
-  /// Means follow the remainders, here and in what a round writes. There is one integer m in
-  /// [-1024, 1023] per coordinate, in kMeanPlanes planes: what agents have subtracted from their
-  /// changes (PastVotes), in quarters. If the outcome is due, 2^(up + 1) b has to be added as well.
-  /// Before the votes s of a round count, r grows by (m + mean_dither % 4) / 4 within its bounds.
-  /// Then m becomes (15 m + mean_dither) / 16 + s, where s is at least -64 and at most 63. Both
-  /// quotients are rounded down.
-  bool means = false;
-  std::uint64_t mean_dither = 0;       ///< in [0, 16)
-  std::uint64_t* mean_size = nullptr;  ///< with `means`: becomes the sum of |m|
-};
-inline constexpr std::size_t kRemainderPlanes = 8, kDuePlanes = 10, kMeanPlanes = 11;
-constexpr std::size_t remainder_words(std::size_t dimension, bool due = false) {
-  return (dimension + 511) / 512 * 8 * (due ? kDuePlanes : kRemainderPlanes);
-}
-
-constexpr std::size_t mean_words(std::size_t dimension) {
-  return (dimension + 511) / 512 * 8 * kMeanPlanes;
-}
-
-/// What the votes of a round do to remainders.
-struct VoteUnits {
-  /// A vote counts 2^up / 2^down; one of both is 0.
-  unsigned up, down;
-  /// Added before dividing by 2^down and rounding down: in [0, 2^down).
-  std::uint64_t dither;
-  std::uint64_t paid;  ///< amount that the outcome of a coordinate takes out, at most 127
-};
-
-/// A round without its last vote of weight 1, in which remainders take part.
-struct ForeseenDue {
-  Foreseen votes;   ///< as if there were no remainders; the margin must not be null
-  std::byte* open;  ///< a plane like those of `votes`: the last vote decides the outcome
-  Word* due;        ///< remainders in this form, except for the plane of the last vote
-};
-
 /// Running means of the votes and remainders of their outcomes: for each coordinate an i16 with the
 /// mean m in its upper nine bits and the remainder r in its lower seven, both in two's complement.
 /// With the sum v of the votes of coordinate i, and divisions that round down:
@@ -167,26 +120,6 @@ struct Kernels {
   void (*conclude)(const Foreseen& foreseen, const std::byte* last, std::size_t dimension,
                    std::uint64_t total, const Outcome& outcome);
 
-  // --- votes together with what earlier majorities left out -------------------------------------
-
-  /// Counts like finish(), with `start` as in foresee(), and decides with the remainders: they grow
-  /// by the votes for +1 less those for -1, their signs are the majority, and they then come closer
-  /// to 0, or pass it, by `paid`. Results beyond [-128, 127] become the nearest bound. There are no
-  /// ties, and outcome.ties is not written; the margin is that of the votes. `after` receives the
-  /// settled remainders, and must be other memory than `before`.
-  void (*remember)(const Counters& counters, const VoteRows& votes, const std::uint64_t* start,
-                   std::uint64_t addend, std::uint64_t total, const Remainders& before,
-                   const VoteUnits& units, Word* after, const Outcome& outcome);
-  /// Prepares the last of `total` votes like foresee(), and remember() as far as it does not depend
-  /// on that vote. A vote counts 2^up, and total 2^up must be at most 127, with means 63.
-  void (*foresee_due)(const Counters& counters, const VoteRows& votes, const std::uint64_t* start,
-                      std::uint64_t addend, std::uint64_t total, const Remainders& before,
-                      unsigned up, const ForeseenDue& foreseen);
-  /// The outcome of foresee_due() and the last vote, a row at any address, as that of remember().
-  /// Completes foreseen.due, whose `up` is that of foresee_due().
-  void (*conclude_due)(const ForeseenDue& foreseen, const std::byte* last, std::size_t dimension,
-                       std::uint64_t total, const Outcome& outcome);
-
   // --- votes with a carry ---------------------------------------------------------------------
 
   /// The outcome of a MeanPass. The counters hold the votes for +1 among `total`, 1 to 65,535.
@@ -203,10 +136,6 @@ struct Kernels {
   /// m = beta m + (1 - beta) g, elementwise in float32 (two products, one sum), then pack_signs(m).
   bool (*pack_momentum)(float* momentum, const float* gradient, float beta, std::size_t count,
                         Word* positive, Word* zero);
-  /// p = e + g and pack_signs(p). Then e = p - scale where p > 0, p + scale where p < 0, and p
-  /// elsewhere, so that e is the error of the signs. `scale` must be positive.
-  bool (*pack_error_feedback)(float* error, const float* gradient, float scale, std::size_t count,
-                              Word* positive, Word* zero);
 
   // --- signs to parameters -------------------------------------------------------------------
 

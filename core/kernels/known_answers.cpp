@@ -143,69 +143,6 @@ bool foresees_rightly(const Kernels& table, const std::array<std::size_t, 8>& co
          alone.margin == margin_of(others);
 }
 
-// Remainders of 0 and -1 in turn, in the settled form.
-// Their means are 0.
-std::vector<Word> known_remainders(std::size_t dimension) {
-  std::vector<Word> words(remainder_words(dimension), 0xaaaaaaaaaaaaaaaaULL);
-  words.resize(words.size() + mean_words(dimension));
-  return words;
-}
-
-// `planes` planes of each number, from `begin` on.
-bool are_numbers(const std::vector<Word>& words, std::size_t begin, std::size_t planes,
-                 const std::vector<int>& expected) {
-  for (std::size_t i = 0; i < expected.size(); ++i)
-    for (std::size_t p = 0; p < planes; ++p)
-      if (((words[begin + i / 512 * 8 * planes + 8 * p + i / 64 % 8] >> i % 64) & 1U) !=
-          ((static_cast<unsigned>(expected[i]) >> p) & 1U))
-        return false;
-  return true;
-}
-
-// Tests two rounds of votes that count 2 each, and of which one unit is paid: one whose last vote
-// was foreseen, and one that is counted at the end.
-bool remembers_rightly(const Kernels& table) {
-  constexpr std::size_t kPlanes = 6;
-  const KnownVotes votes(1101, {4, 1, 2, 1, 3, 1, 1, 1});
-  const std::size_t total = votes.rows.size();
-  const std::uint64_t start = (1U << (kPlanes - 1)) - 1 - total / 2;
-  const Counters none{nullptr, votes.dimension, kPlanes};
-  const std::vector<Word> first = known_remainders(votes.dimension);
-  const std::size_t settled_size = remainder_words(votes.dimension);
-  std::vector<Word> due(remainder_words(votes.dimension, true) + mean_words(votes.dimension)),
-      settled(first.size());
-  std::uint64_t mean_size = 0;
-  Answered planes(votes), foreseen_outcome(votes), counted(votes);
-  std::vector<std::byte> open(votes.stride());
-  const ForeseenDue foreseen{
-      {planes.majority.data(), planes.ties.data(), &planes.margin}, open.data(), due.data()};
-  table.foresee_due(none, votes.first(total - 1), &start, 0, total,
-                    {first.data(), false, 0, 0, true, 5, &mean_size}, 1, foreseen);
-  table.conclude_due(foreseen, votes.rows.back(), votes.dimension, total,
-                     foreseen_outcome.outcome());
-  table.remember(none, votes.first(total), &start, 0, total,
-                 {due.data(), true, 1, 1, true, 5, &mean_size}, {1, 0, 0, 1}, settled.data(),
-                 counted.outcome());
-  std::vector<int> left, means;
-  std::uint64_t expected_size = 0;
-  for (std::size_t i = 0; i < votes.dimension; ++i) {
-    int r = i % 2 == 0 ? 0 : -1, mean = 0;
-    const auto sum = static_cast<int>(2 * votes.lead(i));
-    for (const Answered* round : {&foreseen_outcome, &counted}) {
-      expected_size += static_cast<std::uint64_t>(mean < 0 ? -mean : mean);
-      r += ((mean + 1) >> 2) + sum;
-      mean = ((15 * mean + 5) >> 4) + sum;
-      if (bit_of(round->majority.data(), i) != (r >= 0)) return false;
-      r += r >= 0 ? -1 : 1;
-    }
-    left.push_back(r);
-    means.push_back(mean);
-  }
-  return are_numbers(settled, 0, kRemainderPlanes, left) &&
-         are_numbers(settled, settled_size, kMeanPlanes, means) && mean_size == expected_size &&
-         foreseen_outcome.margin == margin_of(votes) && counted.margin == margin_of(votes);
-}
-
 constexpr std::size_t kFloats = 1100, kSignWords = (kFloats + 63) / 64;
 using FloatArray = std::array<float, kFloats>;
 using Signs = std::array<Word, kSignWords>;
@@ -228,23 +165,17 @@ bool are_signs_of(const FloatArray& x, const Signs& positive, const Signs& zero)
 
 bool packs_rightly(const Kernels& table) {
   const FloatArray x = known_floats(1), gradient = known_floats(2);
-  FloatArray momentum = x, error = x, blended{}, sum{}, left{};
+  FloatArray momentum = x, blended{};
   for (std::size_t i = 0; i < kFloats; ++i) {
     const float kept = 0.75F * x[i], added = (1.0F - 0.75F) * gradient[i];
     blended[i] = kept + added;
-    left[i] = sum[i] = x[i] + gradient[i];
-    if (sum[i] > 0) left[i] = sum[i] - 0.125F;
-    if (sum[i] < 0) left[i] = sum[i] + 0.125F;
   }
   Signs positive{}, zero{};
   if (!table.pack_signs(x.data(), kFloats, positive.data(), zero.data())) return false;
   if (!are_signs_of(x, positive, zero)) return false;
   table.pack_momentum(momentum.data(), gradient.data(), 0.75F, kFloats, positive.data(),
                       zero.data());
-  if (momentum != blended || !are_signs_of(blended, positive, zero)) return false;
-  table.pack_error_feedback(error.data(), gradient.data(), 0.125F, kFloats, positive.data(),
-                            zero.data());
-  return error == left && are_signs_of(sum, positive, zero);
+  return momentum == blended && are_signs_of(blended, positive, zero);
 }
 
 bool steps_rightly(const Kernels& table) {
@@ -306,9 +237,8 @@ bool answers_rightly(const Kernels& table) {
          votes_rightly(table, 1101, {4, 9, 2, 7, 5, 3, 6, 4}) &&
          votes_rightly(table, 1101, {90, 160, 110, 170, 130, 140, 120, 120}) &&
          counts_rightly(table) && foresees_rightly(table, {3, 2, 5, 1, 4, 2, 3, 1}) &&
-         foresees_rightly(table, {3, 2, 5, 1, 4, 3, 3, 1}) && remembers_rightly(table) &&
-         follows_rightly(table) && packs_rightly(table) && steps_rightly(table) &&
-         transforms_rightly(table);
+         foresees_rightly(table, {3, 2, 5, 1, 4, 3, 3, 1}) && follows_rightly(table) &&
+         packs_rightly(table) && steps_rightly(table) && transforms_rightly(table);
 }
 
 }  // namespace signet::kernels

@@ -9,16 +9,12 @@
 #include "core/kernels/votes_outcome.inc"
 #include "core/kernels/votes_last.inc"
 #include "core/kernels/votes_differences.inc"
-#include "core/kernels/votes_remainders.inc"
-#include "core/kernels/votes_due.inc"
 #include "core/kernels/votes_means.inc"
 #include "core/kernels/hadamard.inc"
 // clang-format on
 
 constexpr signet::Kernels make_table(std::string_view name, bool (*available)()) {
-  return {name,        available,     majority,            count_differences,
-          fill,        add_votes, read_counters,     finish,              foresee,
-          conclude,    remember,      foresee_due,         conclude_due,
-          follow,      pack_signs,    pack_momentum,       pack_error_feedback,
-          apply_signs, apply_and_digest, hadamard};
+  return {name, available, majority, count_differences, fill, add_votes, read_counters, finish,
+          foresee, conclude, follow, pack_signs, pack_momentum, apply_signs, apply_and_digest,
+          hadamard};
 }

@@ -19,11 +19,9 @@ namespace signet {
 /// What the agents' votes are the signs of.
 enum class VotesOn {
   Gradients,
-  ProbedGradients,      ///< of an external model, whose agents also measure its curvature
-  NoisedGradients,      ///< with noise for privacy
-  Changes,              ///< by local steps, which do not measure the sum of equation (1)
-  ChangesWithFeedback,  ///< the same, and later rounds get what a majority leaves out
-  RotatedChanges,       ///< by local steps whose length follows from the rate
+  ProbedGradients,  ///< of an external model, whose agents also measure its curvature
+  NoisedGradients,  ///< with noise for privacy
+  RotatedChanges,   ///< by local steps whose length follows from the rate
 };
 
 /// Where x_0, the initial parameters, comes from.
@@ -38,7 +36,6 @@ struct RunFacts {
   double parameter_rms = 0;  ///< root mean square of x_0; 0 if unknown
   VotesOn votes = VotesOn::Gradients;
   StartKind start = StartKind::Random;
-  std::size_t agents = 1;  ///< voters in a full round
   bool continues = false;  ///< x_0 is the job's last good model
 };
 
@@ -59,9 +56,6 @@ struct RoundStatistics {
   /// Curvature per coordinate along the previous step (agent/trainer/secant.hpp). None if no voter
   /// measured it.
   std::optional<double> curvature = {};
-  /// Medians over the voters, for votes on changes by local steps: of the mean absolute change, and
-  /// of its root mean square. Both have a lower bound, see statistics_of().
-  double change_mean = 0, change_rms = 0;
   bool carried = false;  ///< the votes had a carry
   double density = 1;    ///< see median_density()
   /// The curvature of an external model. None unless most voters measured it.

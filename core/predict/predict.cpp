@@ -277,7 +277,7 @@ Result<TrainedModel> load_model(const std::string& path, const std::optional<std
                                 const ReadFile& read_file) {
   std::optional<ModelCard> known;
   if (job) {
-    const auto loaded = load_job(*job, {}, read_file);
+    const auto loaded = load_stored_job(*job, {}, read_file);
     if (!loaded) return loaded.error();
     known = model_card(*loaded);
   }

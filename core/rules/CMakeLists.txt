@@ -1,5 +1,5 @@
 add_library(signet_rules STATIC counting_rule.cpp round_statistics.cpp table.cpp vote_rule.cpp
-  weight_decay.cpp carry_state.cpp carry.cpp learned_weights.cpp majority.cpp remainder.cpp
+  weight_decay.cpp carry_state.cpp carry.cpp learned_weights.cpp majority.cpp
   rotated.cpp rotated_encoder.cpp rotated_screening.cpp rotated_state.cpp sample_shares.cpp tensor_shapes.cpp
   verdict.cpp)
 add_library(signet::rules ALIAS signet_rules)

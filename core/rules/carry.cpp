@@ -8,9 +8,9 @@
 
 #include "core/rules/carry_state.hpp"
 #include "core/rules/counting_rule.hpp"
+#include "core/rules/makers.hpp"
 #include "core/rules/round_statistics.hpp"
 #include "core/rules/sample_shares.hpp"
-#include "core/rules/table.hpp"
 #include "core/rules/weight_decay.hpp"
 
 namespace signet {
@@ -209,22 +209,13 @@ class CarryRule final : public CountingRule {
 
 }  // namespace
 
-extern constexpr VoteRuleType kCarryRule{
-    .name = "carry",
-    .example = "vote.feedback = \"carry\"\n",
-    .used_by =
-        [](const Job& job) {
-          return chooses_rule(job) || vote_feedback(job) == FeedbackKind::Carry;
-        },
-    .rule =
-        [](const Job& job, std::size_t dimension, const Matrices& matrices,
-           std::unique_ptr<VoteRule>& rule) {
-          rule = std::make_unique<CarryRule>(job, dimension, matrices);
-        },
-    .encoder =
-        [](const Job& job, std::size_t /*dimension*/, std::unique_ptr<VoteEncoder>& encoder) {
-          encoder = std::make_unique<CarryEncoder>(job, std::move(encoder));
-        },
-};
+std::unique_ptr<VoteRule> make_carry_rule(const Job& job, std::size_t dimension,
+                                          const Matrices& matrices) {
+  return std::make_unique<CarryRule>(job, dimension, matrices);
+}
+
+std::unique_ptr<VoteEncoder> make_carry_encoder(const Job& job, std::size_t dimension) {
+  return std::make_unique<CarryEncoder>(job, make_gradient_encoder(job, dimension));
+}
 
 }  // namespace signet

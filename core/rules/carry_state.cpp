@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/random.hpp"
+#include "core/job/vote_method.hpp"
 #include "core/rules/vote_rule.hpp"
 
 namespace signet {
@@ -16,10 +17,9 @@ static_assert(std::is_trivially_copyable_v<CarryState::Figures> &&
                   sizeof(CarryState::Figures) == 48,
               "saved as six numbers of eight bytes");
 
-/// The mean has to smooth the signs, whatever the job says. Changes by local steps are smoother
-/// than gradients, and their runs are shorter.
+/// The mean has to smooth the signs, whatever the job says.
 double momentum_of_means(const Job& job) {
-  return vote_plan(job).local_steps > 1 ? 0.7 : std::clamp(job.training.momentum, 0.8, 0.95);
+  return std::clamp(job.training.momentum, 0.8, 0.95);
 }
 
 /// With small steps, an honest board needs long to get what it asks for.
@@ -36,7 +36,7 @@ CarryState::CarryState(const Job& job, std::size_t signs, Matrices of_model)
       is_normalised(job.normalise != Normalise::None),
       matrices(std::move(of_model)),
       pulls(signs, {.tolerance = pull_tolerance(job)}) {
-  if (vote_feedback(job) == FeedbackKind::Carry) begin_search();
+  if (vote_method(job).rule == RuleKind::Carry) begin_search();
 }
 
 VoteVerdict CarryState::verdict_on(const Voter& voter) const {

@@ -16,7 +16,7 @@ void CountingRule::open_round(Voters /*awaited*/) {
   has_positive_ = false;
 }
 
-void CountingRule::count(Voter& voter, int weight, VoteFeedback* feedback) {
+void CountingRule::count(Voter& voter, int weight) {
   voter.weight = weight;
   if (weight == 0) return;
   if (weight > 0) {
@@ -27,7 +27,7 @@ void CountingRule::count(Voter& voter, int weight, VoteFeedback* feedback) {
     voter.opposite.mask_padding();
   }
   const auto size = static_cast<std::uint64_t>(std::abs(weight));
-  tally_.add(weight > 0 ? voter.signs : voter.opposite, voter.abstained, size, feedback);
+  tally_.add(weight > 0 ? voter.signs : voter.opposite, voter.abstained, size);
 }
 
 std::vector<Voter*> CountingRule::complete(Voters voters) {

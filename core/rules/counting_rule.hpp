@@ -16,8 +16,8 @@ class CountingRule : public VoteRule {
   bool can_decide() const override { return tally_.total_weight() == 0 || has_positive_; }
 
  protected:
-  /// See VoteRule::add(), and MajorityTally::add() for `feedback`.
-  void count(Voter& voter, int weight, VoteFeedback* feedback = nullptr);
+  /// See VoteRule::add().
+  void count(Voter& voter, int weight);
   /// Completes the tally: if no vote has a weight, all count equally. Returns the voters whose
   /// losses and estimates count.
   std::vector<Voter*> complete(Voters voters);

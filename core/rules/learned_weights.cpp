@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "core/rules/table.hpp"
+#include "core/rules/makers.hpp"
 #include "core/vote/voter_trust.hpp"
 
 namespace signet {
@@ -77,15 +77,9 @@ class LearnedWeightsRule final : public VoteRule {
 
 }  // namespace
 
-extern constexpr VoteRuleType kLearnedWeightsRule{
-    .name = "learned weights",
-    .example = "vote.weights = \"mismatch\"\n",
-    .used_by = [](const Job& job) { return job.weights == VoteWeights::Mismatch; },
-    .rule =
-        [](const Job& /*job*/, std::size_t /*dimension*/, const Matrices& /*matrices*/,
-           std::unique_ptr<VoteRule>& rule) {
-          rule = std::make_unique<LearnedWeightsRule>(std::move(rule));
-        },
-};
+std::unique_ptr<VoteRule> make_weighted_rule(const Job& job, std::size_t dimension,
+                                             const Matrices& matrices) {
+  return std::make_unique<LearnedWeightsRule>(make_majority_rule(job, dimension, matrices));
+}
 
 }  // namespace signet

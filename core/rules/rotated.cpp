@@ -12,12 +12,12 @@
 #include <utility>
 
 #include "core/rules/counting_rule.hpp"
+#include "core/rules/makers.hpp"
 #include "core/rules/rotated_encoder.hpp"
 #include "core/rules/rotated_screening.hpp"
 #include "core/rules/rotated_state.hpp"
 #include "core/rules/round_statistics.hpp"
 #include "core/rules/sample_shares.hpp"
-#include "core/rules/table.hpp"
 #include "core/rules/tensor_shapes.hpp"
 #include "core/rules/weight_decay.hpp"
 
@@ -223,19 +223,13 @@ class RotatedRule final : public CountingRule {
 
 }  // namespace
 
-extern constexpr VoteRuleType kRotatedRule{
-    .name = "rotated",
-    .example = "vote.feedback = \"rotated\"\n",
-    .used_by = rotates_votes,
-    .rule =
-        [](const Job& job, std::size_t dimension, const Matrices& matrices,
-           std::unique_ptr<VoteRule>& rule) {
-          rule = std::make_unique<RotatedRule>(job, dimension, matrices);
-        },
-    .encoder =
-        [](const Job& job, std::size_t dimension, std::unique_ptr<VoteEncoder>& encoder) {
-          if (rotates_votes(job)) encoder = std::make_unique<RotatedEncoder>(job, dimension);
-        },
-};
+std::unique_ptr<VoteRule> make_rotated_rule(const Job& job, std::size_t dimension,
+                                            const Matrices& matrices) {
+  return std::make_unique<RotatedRule>(job, dimension, matrices);
+}
+
+std::unique_ptr<VoteEncoder> make_rotated_encoder(const Job& job, std::size_t dimension) {
+  return std::make_unique<RotatedEncoder>(job, dimension);
+}
 
 }  // namespace signet

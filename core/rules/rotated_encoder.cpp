@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
+#include "core/job/vote_method.hpp"
 #include "core/model/network.hpp"
 #include "core/rules/sample_shares.hpp"
 #include "core/rules/tensor_shapes.hpp"
@@ -17,7 +18,7 @@ namespace signet {
 
 RotatedEncoder::RotatedEncoder(const Job& job, std::size_t dimension)
     : seed_(job.seed),
-      steps_(vote_plan(job).local_steps),
+      steps_(vote_method(job).local_steps),
       decay_of_job_(job.training.weight_decay),
       frozen_(frozen_part(job.model)),
       tensors_(shapes_of_layers(job.model)),

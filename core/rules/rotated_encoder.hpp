@@ -36,7 +36,6 @@ class RotatedEncoder final : public VoteEncoder {
   void use_tensors(const SharedTensors& tensors) override;
   void use_counted(const std::shared_ptr<const CountedVote>& counted) override;
 
-  bool takes_steps() const override { return true; }
   std::span<float> take_steps(std::span<const float> parameters, const GradientOfStep& gradient_of,
                               std::vector<float>& memory, EncodedVote& into) override;
   void encode(std::span<float> vector, std::uint64_t coin, EncodedVote& into) override;

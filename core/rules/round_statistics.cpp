@@ -31,19 +31,9 @@ double bounded_mean(const std::vector<double>& values, double most) {
   return sum / static_cast<double>(values.size());
 }
 
-/// A lower bound of the fleet's change. The median is nearly 0 once the model fits the data of most
-/// boards, and the others would never be learned. Liars can raise the bound to a quarter of
-/// `first_change` at most.
-double least_change(const std::vector<double>& changes, double first_change) {
-  if (changes.empty()) return 0;
-  double sum = 0;
-  for (const double change : changes) sum += std::max(change, 0.0);
-  return std::min(sum / static_cast<double>(changes.size()) / 2, first_change / 4);
-}
-
 }  // namespace
 
-RoundStatistics statistics_of(RoundId round, Voters voters, double first_change) {
+RoundStatistics statistics_of(RoundId round, Voters voters) {
   std::vector<double> local, cross, loss, curvature, probed;
   for (const Voter* voter : voters) {
     local.push_back(double{voter->vote.local});
@@ -63,9 +53,6 @@ RoundStatistics statistics_of(RoundId round, Voters voters, double first_change)
   // Honest boards measure in the same rounds, so a liar would be alone in the others.
   if (2 * probed.size() > voters.size())
     s.trainer_curvature = median_of(std::move(probed), Middle::Upper);
-  const double least = least_change(local, first_change);
-  s.change_mean = std::max(voters.empty() ? 0 : median_of(std::move(local)), least);
-  s.change_rms = std::max(voters.empty() ? 0 : median_of(std::move(cross)), least);
   return s;
 }
 

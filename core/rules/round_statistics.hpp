@@ -7,9 +7,7 @@ namespace signet {
 
 /// Combines the figures that came with the votes of `round`, without its margin. A single agent
 /// with invented figures has a bounded effect.
-/// `first_change`: the fleet's mean |change| in the first round, scaled to this round's local rate;
-/// 0 if it is unknown.
-RoundStatistics statistics_of(RoundId round, Voters voters, double first_change = 0);
+RoundStatistics statistics_of(RoundId round, Voters voters);
 
 /// The same for votes with a carry. RoundStatistics::local is the mean of the absolute estimates: a
 /// rare class makes an estimate negative, although its gradient is large.

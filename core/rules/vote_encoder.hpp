@@ -65,11 +65,10 @@ class VoteEncoder {
   /// The last vote was counted.
   virtual void use_counted(const std::shared_ptr<const CountedVote>& /*counted*/) {}
 
-  /// True if the rule takes the local steps itself, with the weight decay.
-  virtual bool takes_steps() const { return false; }
   /// Takes the steps of into.round from `parameters`, and returns the vector for encode(), which
   /// lies in `memory`. It is empty if no step was finite, or if one interrupts. The next call
-  /// then goes on with that step, if it has the same round and parameters. Needs takes_steps().
+  /// then goes on with that step, if it has the same round and parameters. Only for rules with
+  /// VoteRuleType::takes_steps.
   virtual std::span<float> take_steps(std::span<const float> /*parameters*/,
                                       const GradientOfStep& /*gradient_of*/,
                                       std::vector<float>& /*memory*/, EncodedVote& /*into*/) {
@@ -77,7 +76,7 @@ class VoteEncoder {
   }
 
   /// Encodes `vector` ([vote_dimension()], finite) for into.round, and may overwrite it. `coin`
-  /// seeds the noise and the signs of zeros.
+  /// seeds the signs of zeros.
   virtual void encode(std::span<float> vector, std::uint64_t coin, EncodedVote& into) = 0;
 };
 

@@ -21,13 +21,12 @@ class WeightDecay {
   explicit WeightDecay(const Job& job);
 
   void use_terms(const VoteTerms& terms);
-  /// `vector`: a gradient, or a change by local steps, of the parameters that are not `frozen`.
+  /// `vector`: a gradient of the parameters that are not `frozen`.
   void add_to(std::span<float> vector, std::span<const float> parameters,
               const FrozenPart& frozen) const;
 
  private:
   std::optional<double> of_job_;
-  VotePlan plan_;
   float factor_ = 0;
 };
 

@@ -86,16 +86,6 @@ void pack_momentum(std::span<float> momentum, std::span<const float> gradient, f
   decide_zeros(any, rule, coin, into);
 }
 
-void pack_error_feedback(std::span<float> error, std::span<const float> gradient, float scale,
-                         ZeroRule rule, std::uint64_t coin, PackedSigns& into) {
-  SIGNET_CHECK(error.size() == gradient.size(), "as many gradients as errors");
-  make_room(error.size(), into);
-  const bool any =
-      best_kernels().pack_error_feedback(error.data(), gradient.data(), scale, error.size(),
-                                         into.signs.words().data(), into.zeros.data());
-  decide_zeros(any, rule, coin, into);
-}
-
 void apply_step(std::span<float> x, float eta, const SignVector& signs, const SignVector& ties) {
   best_kernels().apply_signs(x.data(), eta, signs.words().data(), tie_words(x, signs, ties),
                              x.size());

@@ -73,12 +73,6 @@ void pack(std::span<const float> x, ZeroRule rule, std::uint64_t coin, PackedSig
 void pack_momentum(std::span<float> momentum, std::span<const float> gradient, float beta,
                    ZeroRule rule, std::uint64_t coin, PackedSigns& into);
 
-/// error += gradient, pack(error), then error -= scale * sign(error) with sign(0) = 0, in one pass.
-/// The remaining error is added to later gradients (EF-signSGD, arXiv:1901.09847). `scale` must be
-/// positive, and the sizes equal.
-void pack_error_feedback(std::span<float> error, std::span<const float> gradient, float scale,
-                         ZeroRule rule, std::uint64_t coin, PackedSigns& into);
-
 /// x -= eta * v, with one IEEE 754 subtraction per coordinate. Coordinates that are set in `ties`
 /// do not change; `ties` may be empty. Sizes must be equal.
 void apply_step(std::span<float> x, float eta, const SignVector& signs, const SignVector& ties);

@@ -11,9 +11,6 @@ namespace {
 
 // Rows that are added in one pass over the counters.
 constexpr std::size_t kGroup = 64;
-// Votes of a round, in the units of feedback, that Kernels::foresee_due can add: without means, and
-// with them.
-constexpr std::uint64_t kUnitsMax = 127, kUnitsMaxWithMeans = 63;
 
 const std::byte* row_of(const SignVector& signs) {
   return reinterpret_cast<const std::byte*>(signs.words().data());
@@ -36,8 +33,8 @@ std::uint64_t start_of(std::size_t planes, std::uint64_t units) {
 MajorityTally::MajorityTally(std::size_t dimension, std::uint64_t expected)
     : dimension_(dimension), expected_(expected) {}
 
-void MajorityTally::add(const SignVector& signs, const SignVector& abstained, std::uint64_t weight,
-                        VoteFeedback* feedback) {
+void MajorityTally::add(const SignVector& signs, const SignVector& abstained,
+                        std::uint64_t weight) {
   SIGNET_CHECK(signs.dimension() == dimension_, "a vote has the tally's dimension");
   SIGNET_CHECK(weight >= 1, "a voter weighs something");
   SIGNET_CHECK(abstained.empty() || abstained.dimension() == dimension_,
@@ -60,7 +57,7 @@ void MajorityTally::add(const SignVector& signs, const SignVector& abstained, st
   foreseen_ = foreseen_ && total_ == expected_;
   queue(voters_.back());
   // Prepare the outcome, so that little remains to be done when the last vote arrives.
-  if ((expected_ > kCountLate || feedback != nullptr) && total_ + 1 == expected_) foresee(feedback);
+  if (expected_ > kCountLate && total_ + 1 == expected_) foresee();
 }
 
 void MajorityTally::queue(const Voter& voter) {
@@ -96,7 +93,7 @@ Foreseen MajorityTally::foreseen() {
 }
 
 // Leaves the counters and the queued rows unchanged: they are needed if more votes arrive.
-void MajorityTally::foresee(VoteFeedback* feedback) {
+void MajorityTally::foresee() {
   for (std::size_t plane = 1; plane < waiting_.size(); ++plane) flush(plane);
   if (halves_) return flush_all();
   if (ahead_.empty()) ahead_ = open_ = SignVector(dimension_);
@@ -106,18 +103,7 @@ void MajorityTally::foresee(VoteFeedback* feedback) {
   const std::uint64_t* const first = counting_ ? nullptr : &start;
   const std::uint64_t addend = counting_ ? start - filled_ : 0;
   foreseen_ = true;
-  // Larger fleets do not count whole votes, and the sums of other rounds may not fit.
-  if (feedback != nullptr && feedback->shift() >= 0 &&
-      expected_ << feedback->shift() <= (feedback->remembers() ? kUnitsMaxWithMeans : kUnitsMax)) {
-    if (open_due_.empty()) open_due_ = SignVector(dimension_);
-    foreseen_with_ = feedback;
-    best_kernels().foresee_due(counters, view(waiting_[0]), first, addend, expected_,
-                               feedback->remainders(), static_cast<unsigned>(feedback->shift()),
-                               {foreseen(), row_of(open_due_), feedback->next(true)});
-  } else {
-    foreseen_with_ = nullptr;
-    best_kernels().foresee(counters, view(waiting_[0]), first, addend, expected_, foreseen());
-  }
+  best_kernels().foresee(counters, view(waiting_[0]), first, addend, expected_, foreseen());
 }
 
 std::uint64_t MajorityTally::most() const {
@@ -164,44 +150,6 @@ Majority MajorityTally::majority() {
   }
   result.margin = margin_from(sum);
   return result;
-}
-
-Majority MajorityTally::majority(VoteFeedback& feedback) {
-  if (total_ == 0) return majority();
-  Majority result{SignVector(dimension_), {}, 0};
-  std::uint64_t sum = 0;
-  const Outcome outcome{row_of(result.signs), nullptr, &sum};
-  if (Word* const due = foreseen_with(feedback); due != nullptr) {
-    best_kernels().conclude_due({foreseen(), row_of(open_due_), due}, row_of(*voters_.back().signs),
-                                dimension_, expected_, outcome);
-    result.margin = margin_from(sum);
-    if (!feedback.margin()) feedback.set_margin(result.margin);
-    feedback.advance(feedback.units(units(), false));
-  } else {
-    count(feedback, outcome);
-    result.margin = margin_from(sum);
-  }
-  feedback.end_round(result.margin);
-  return result;
-}
-
-// Null if the outcome with this feedback was not prepared, or other votes came than expected.
-Word* MajorityTally::foreseen_with(const VoteFeedback& feedback) const {
-  const bool came = foreseen_ && total_ == expected_ && foreseen_with_ == &feedback;
-  return came ? feedback.foreseen() : nullptr;
-}
-
-void MajorityTally::count(VoteFeedback& feedback, const Outcome& outcome) {
-  if (!feedback.margin()) feedback.set_margin(majority().margin);
-  for (std::size_t plane = 1; plane < waiting_.size(); ++plane) flush(plane);
-  const std::size_t planes = counting_ ? planes_ : planes_for(units());
-  const std::uint64_t start = start_of(planes, units());
-  const VoteUnits vote_units = feedback.units(units(), halves_);
-  best_kernels().remember({counting_ ? words_.data() : nullptr, dimension_, planes},
-                          view(waiting_[0]), counting_ ? nullptr : &start,
-                          counting_ ? start - filled_ : 0, units(), feedback.remainders(),
-                          vote_units, feedback.next(false), outcome);
-  feedback.advance(vote_units);
 }
 
 double MajorityTally::margin_from(std::uint64_t sum) const {

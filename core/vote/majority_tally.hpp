@@ -1,7 +1,6 @@
 // A vote is one sign for each parameter, which is called a coordinate here. The tally of a
 // coordinate is the sum of its votes, and the outcome is the sign that all replicas apply. The
-// plain outcome is the sign of the tally; vote_means.hpp, vote_feedback.hpp and orthogonal.hpp have
-// others.
+// plain outcome is the sign of the tally; vote_means.hpp and orthogonal.hpp have others.
 #pragma once
 
 #include <cstddef>
@@ -9,16 +8,16 @@
 #include <span>
 #include <vector>
 
+#include "core/kernels/kernels.hpp"
 #include "core/signs/sign_vector.hpp"
 #include "core/vote/tie_rule.hpp"
-#include "core/vote/vote_feedback.hpp"
 
 namespace signet {
 
 /// The outcome of a vote before ties are broken.
 struct Majority {
   SignVector signs;   ///< set if the votes for +1 outweigh those for -1
-  SignVector ties;    ///< set if both have the same weight, or nobody voted; empty with feedback
+  SignVector ties;    ///< set if both have the same weight, or nobody voted
   double margin = 0;  ///< mean of |votes for +1 - votes for -1| / total weight, in [0, 1]
 };
 
@@ -27,16 +26,15 @@ struct Majority {
 /// Up to kCountLate voters are counted together at the end. More voters are added in groups, while
 /// they arrive, to bit-sliced counters (plane p holds bit p of each coordinate's counter). When
 /// only one vote of weight 1 is missing, foresee() computes the outcome except for the coordinates
-/// that this vote can change. This keeps the time after the last vote short. With feedback, this is
-/// done for any number of voters.
+/// that this vote can change. This keeps the time after the last vote short.
 ///
 /// A voter of weight w adds w for +1 and 0 for -1. After the first abstention all values are
 /// doubled, and an abstention adds w (half of 2 w), which is exact. The sum is compared with half
 /// of the total.
 ///
 /// Keeps pointers to the rows, which must stay valid until clear() or the last call. Memory: with
-/// more than kCountLate voters about log2(total weight) + 3 planes of d / 8 bytes, 3 planes with
-/// feedback, and d / 8 bytes for each voter that abstains from some coordinates. Not thread-safe.
+/// more than kCountLate voters about log2(total weight) + 3 planes of d / 8 bytes, and d / 8 bytes
+/// for each voter that abstains from some coordinates. Not thread-safe.
 class MajorityTally {
  public:
   /// Up to this number, voters are counted at the end, directly from their rows.
@@ -47,18 +45,13 @@ class MajorityTally {
   MajorityTally(std::size_t dimension, std::uint64_t expected);
 
   /// Adds a voter. `abstained` may be empty. Both vectors must stay unchanged until clear() and
-  /// have the tally's dimension; `weight` must be at least 1. `feedback` is that of majority(), so
-  /// that the outcome can be prepared; its remainders do not change.
-  void add(const SignVector& signs, const SignVector& abstained = {}, std::uint64_t weight = 1,
-           VoteFeedback* feedback = nullptr);
+  /// have the tally's dimension; `weight` must be at least 1.
+  void add(const SignVector& signs, const SignVector& abstained = {}, std::uint64_t weight = 1);
 
   std::uint64_t total_weight() const { return total_; }
   std::size_t dimension() const { return dimension_; }
 
   Majority majority();
-  /// The outcome with what earlier rounds left out, which has no ties. Without votes, it is that of
-  /// majority(), and the feedback does not change. Must be called once at most before clear().
-  Majority majority(VoteFeedback& feedback);
 
   /// Removes all votes.
   void clear();
@@ -83,9 +76,7 @@ class MajorityTally {
   void flush(std::size_t plane);
   void flush_all();
   Foreseen foreseen();
-  Word* foreseen_with(const VoteFeedback& feedback) const;
-  void foresee(VoteFeedback* feedback);
-  void count(VoteFeedback& feedback, const Outcome& outcome);
+  void foresee();
   double margin_from(std::uint64_t sum) const;
   bool make_room();  // true if the counters are new and contain no votes
   void recount();
@@ -100,12 +91,10 @@ class MajorityTally {
   std::uint64_t filled_ = 0;  // initial value of each counter
   bool counting_ = false;     // the counters contain votes of this round
   SignVector ahead_, open_;   // see Foreseen
-  SignVector open_due_;       // see ForeseenDue
   std::uint64_t foreseen_margin_ = 0;
   // ahead_ and open_ are valid: they cover the first expected_ - 1 votes, and at most one vote of
   // weight 1 has come since.
   bool foreseen_ = false;
-  const VoteFeedback* foreseen_with_ = nullptr;  // open_due_ and next() of this one are valid, too
 };
 
 /// Counts the votes for +1 among 1 to 65,535 `votes`. The counters lie in `memory`.

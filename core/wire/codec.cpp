@@ -74,7 +74,6 @@ Bytes header_of(const Hello& m) {
   const auto target_variance = vector_if_any(b, m.data.target_variance);
   const auto columns = texts_if_any(b, m.data.columns);
   const auto classes = texts_if_any(b, m.data.classes);
-  const auto class_samples = vector_if_any(b, m.data.class_samples);
   const auto magnitude = vector_if_any(b, m.data.magnitude);
   const auto target_magnitude = vector_if_any(b, m.data.target_magnitude);
   const auto sizes = m.sizes ? table_of(b, *m.sizes) : 0;
@@ -84,8 +83,8 @@ Bytes header_of(const Hello& m) {
   const auto body = fb::CreateHello(
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
-      m.data.lines_left_out, optional_of(m.data.held_out), kForRelease011, class_samples,
-      kForRelease011, magnitude, target_magnitude, m.late, m.job_version, kForRelease011, sizes,
+      m.data.lines_left_out, optional_of(m.data.held_out), kForRelease011, kForRelease011,
+      magnitude, target_magnitude, m.late, m.job_version, kForRelease011, sizes,
       m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths,
       m.data.only_recall, m.data.slow_rows, static_cast<std::uint8_t>(m.data.left_out_percent));
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
@@ -111,11 +110,10 @@ Bytes header_of(const Welcome& m) {
   const auto direction_units = vector_if_any(b, m.normalisation.whitening.units);
   const auto body = fb::CreateWelcome(
       b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, mean, deviation, name,
-      target_mean, target_deviation, columns, classes, m.digest, m.holdout, m.terms.width,
-      m.terms.local_rate, m.terms.remember, tensors, m.omit_moments, m.omit_class_samples,
-      m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full, units, m.adapt,
-      m.serving, directions, direction_units, m.normalisation.gain, m.terms.secant, m.terms.step,
-      m.terms.reset.value, m.terms.by_tensor);
+      target_mean, target_deviation, columns, classes, m.digest, m.holdout, tensors, m.omit_moments,
+      kForRelease011, m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full,
+      units, m.adapt, m.serving, directions, direction_units, m.normalisation.gain, m.terms.secant,
+      m.terms.step, m.terms.reset.value, m.terms.by_tensor);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -133,8 +131,8 @@ Bytes header_of(const Vote& m) {
   const auto overflows = vector_if_any(b, m.overflows);
   const auto body = fb::CreateVote(
       b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
-      static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature), m.remembers,
-      kForRelease011, optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon),
+      static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature), kForRelease011,
+      optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon),
       optional_of(m.trainer_curvature), m.history.reset.value, m.history.votes,
       static_cast<std::uint8_t>(m.hindrance));
   return wrap<fb::Round>(b, fb::RoundBody::Vote, body.Union(), fb::RoundIdentifier());
@@ -146,10 +144,10 @@ Bytes header_of(const Update& m) {
   const VoteReceipt& receipt = m.terms.receipt;
   const auto counted = vector_if_any(b, receipt.counted.code);
   const auto body = fb::CreateUpdate(
-      b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms, m.voters, m.measure,
-      m.terms.width, m.terms.local_rate, m.terms.remember, m.merge, m.terms.compare, m.terms.carry,
-      m.terms.weight_decay, m.terms.samples_full, units, m.best.value, m.terms.secant, m.terms.step,
-      m.terms.reset.value, m.terms.by_tensor, counted, receipt.unit, receipt.worth);
+      b, m.run.value, m.round.value, m.rate, m.digest, m.deadline_ms, m.voters, m.measure, m.merge,
+      m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full, units,
+      m.best.value, m.terms.secant, m.terms.step, m.terms.reset.value, m.terms.by_tensor, counted,
+      receipt.unit, receipt.worth);
   return wrap<fb::Round>(b, fb::RoundBody::Update, body.Union(), fb::RoundIdentifier());
 }
 
@@ -343,7 +341,6 @@ Result<Message> read(const fb::Hello& t) {
   m.data.row_interval_ms = std::max<std::int64_t>(0, t.row_interval_ms());
   m.data.columns = *std::move(columns);
   m.data.classes = *std::move(classes);
-  m.data.class_samples = numbers_of(t.class_samples());
   m.data.magnitude = numbers_of(t.magnitude());
   m.data.target_magnitude = numbers_of(t.target_magnitude());
   m.data.empty_tenths = numbers_of(t.empty_tenths());
@@ -373,15 +370,14 @@ bool is_size(float value) {
 
 template <typename Table>
 Result<VoteTerms> terms_of(const Table& t) {
-  VoteTerms terms{t.width(),        t.local_rate(),   t.remember(),          t.compare(), t.carry(),
-                  t.weight_decay(), t.samples_full(), numbers_of(t.units()), t.secant()};
+  VoteTerms terms{t.compare(),           t.carry(), t.weight_decay(), t.samples_full(),
+                  numbers_of(t.units()), t.secant()};
   terms.step = t.step();
   terms.reset = {t.reset()};
   terms.by_tensor = t.by_tensor();
-  for (const float value : {terms.width, terms.local_rate, terms.weight_decay, terms.step})
+  for (const float value : {terms.weight_decay, terms.step})
     if (!is_size(value))
-      return malformed(
-          "the noise scale, local learning rate or weight decay is negative or not finite");
+      return malformed("the weight decay or the planned rate is negative or not finite");
   return terms;
 }
 
@@ -422,7 +418,6 @@ Result<Message> read(const fb::Welcome& t) {
   if (!std::isfinite(t.gain())) return malformed("the gain of the whitening is not finite");
   m.normalisation.gain = t.gain();
   m.omit_moments = t.omit_moments();
-  m.omit_class_samples = t.omit_class_samples();
   m.adapt = t.adapt();
   m.serving = t.serving();
   return Message{std::move(m)};
@@ -455,7 +450,6 @@ Result<Message> read(const fb::Vote& t) {
   m.hindrance = hindrance_of(t.hindrance());
   if (const auto curvature = t.curvature()) m.curvature = *curvature;
   if (const auto curvature = t.trainer_curvature()) m.trainer_curvature = *curvature;
-  m.remembers = t.remembers();
   if (const auto agreement = t.agreement()) m.agreement = *agreement;
   m.overflows = numbers_of(t.overflows());
   m.pattern = t.pattern();

@@ -79,11 +79,6 @@ struct VoteReceipt {
 
 /// The settings of a round's votes that are not in the job.
 struct VoteTerms {
-  // For local steps:
-  float width = 0;  ///< mean |change| of the fleet, the unit of the common noise; 0: each its own
-  float local_rate = 0;   ///< rate of the local steps; 0: that of the job
-  bool remember = false;  ///< vote on differences to earlier votes; see PastVotes
-
   // For votes with a carry:
   bool compare = false;    ///< send Vote::agreement
   bool carry = false;      ///< vote with a carry; otherwise, `units` are only tried
@@ -139,10 +134,9 @@ struct Welcome {
   double holdout = 0;                           ///< evaluate.holdout, which `job` lacks
   VoteTerms terms;                              ///< of the open round
   std::optional<ExternalTensors> tensors = {};  ///< of an external model
-  /// Parts of a summary that this run does not use.
-  bool omit_moments = false, omit_class_samples = false;
-  bool adapt = false;    ///< training.adapt, which `job` lacks
-  bool serving = false;  ///< further runs follow, so an agent that the job does not fit stays
+  bool omit_moments = false;  ///< this run does not use the means and variances of a summary
+  bool adapt = false;         ///< training.adapt, which `job` lacks
+  bool serving = false;       ///< further runs follow, so an agent that the job does not fit stays
 };
 
 struct Refuse {
@@ -172,7 +166,6 @@ struct Vote {
   std::string reason;
   ByteView signs, abstained;
   std::optional<float> curvature = {};       ///< see agent/trainer/secant.hpp; none: not measured
-  bool remembers = false;                    ///< the agent knows VoteTerms::remember
   std::optional<float> agreement = {};       ///< see OwnAgreement
   std::vector<std::uint8_t> overflows = {};  ///< see Overflows; empty if the terms had no units
   std::uint32_t pattern = 0;                 ///< see pattern.hpp; 0: the signs have none

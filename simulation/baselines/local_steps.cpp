@@ -1,5 +1,4 @@
 // Methods whose agents take local steps, and whose changes are then combined.
-#include "agent/trainer/local_steps.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -13,6 +12,10 @@
 namespace signet {
 
 namespace {
+
+/// Gradients of local steps are clipped to this length, so that one learning rate suits all models.
+/// Without it, the paper's network diverges on unequal data at a rate of 0.1.
+constexpr double kLocalGradientMax = 10;
 
 class LocalStepsMethod final : public BaselineMethod {
  public:

@@ -1,5 +1,5 @@
-// The time that vote.feedback adds to a round of the coordinator's state machine: 32 agents and a
-// million parameters, all kinds of round in turn. "closing" is the time from the last vote until
+// The time that a carry adds to a round of the coordinator's state machine: 32 agents and a
+// million parameters, both kinds of round in turn. "closing" is the time from the last vote until
 // the update can be saved and published, "round" that of all votes and of the step.
 #include <algorithm>
 #include <memory>
@@ -8,8 +8,8 @@
 
 #include "coordinator/round/round_machine.hpp"
 #include "core/base/median.hpp"
+#include "core/base/random.hpp"
 #include "core/signs/carry.hpp"
-#include "core/signs/common_noise.hpp"
 #include "tests/bench/paired.hpp"
 
 namespace signet::bench {
@@ -25,10 +25,8 @@ class VotingMachine {
     job.rate.controller = ControllerKind::Fixed;
     job.rate.value = 1e-3;
     job.round.agents = kAgents;
-    job.distribution = Distribution::Unequal;
     job.feedback = feedback;
     carries_ = feedback == FeedbackKind::Carry;
-    seed_ = job.seed;
     job.stop.rounds = job.state.snapshot_every = UINT64_MAX;
     job.evaluate.every = 0;
     RunState state;
@@ -55,8 +53,8 @@ class VotingMachine {
     const double begun = thread_seconds();
     double last = begun;
     for (std::size_t i = 0; i < kAgents; ++i) {
-      Vote vote{RunId{1},          round, digest, 1,   1, 1, 10, Abstention::None, "",
-                signs_[i].bytes(), {},    {},     true};
+      Vote vote{RunId{1},          round, digest, 1, 1, 1, 10, Abstention::None, "",
+                signs_[i].bytes(), {},    {}};
       if (carries_) vote.overflows = overflows_;
       vote.pattern = keys_[i];
       last = thread_seconds();
@@ -73,7 +71,6 @@ class VotingMachine {
   std::vector<double> rounds, closings;  // seconds
 
  private:
-  /// The vote on a change of 0, so that it is within the size limit.
   void draw_vote(std::size_t agent, RoundId round) {
     const Member& member = machine_->roster().members().at("agent-" + std::to_string(agent));
     SIGNET_CHECK(member.verdict == VoteVerdict::Counted, "every vote counts");
@@ -84,15 +81,8 @@ class VotingMachine {
       signs_[agent] = std::move(packed.signs);
       return;
     }
-    const CommonNoise noise = common_noise(seed_, kAgents, member.id, round, 1);
-    std::size_t pair = 0;
-    for (Word& word : signs_[agent].words()) {
-      word = 0;
-      for (unsigned bit = 0; bit < 64; bit += 2) {
-        const auto [first, second] = noise.at(pair++);
-        word |= Word{(first >= 0 ? 1U : 0U) | (second >= 0 ? 2U : 0U)} << bit;
-      }
-    }
+    Rng rng(mix(agent, round.value));
+    for (Word& word : signs_[agent].words()) word = rng.next();
     signs_[agent].mask_padding();
   }
 
@@ -106,7 +96,6 @@ class VotingMachine {
   std::vector<SignVector> signs_;
   CoordinatorActions actions_;
   Instant now_{};
-  std::uint64_t seed_ = 0;
   // Votes with a carry:
   bool carries_ = false;
   std::vector<Carry> carry_{kAgents};
@@ -123,22 +112,18 @@ double ratio_of(const std::vector<double>& with, const std::vector<double>& with
 }
 
 void close_rounds(benchmark::State& state) {
-  VotingMachine plain(FeedbackKind::None), feedback(FeedbackKind::Remainder),
-      carry(FeedbackKind::Carry);
+  VotingMachine plain(FeedbackKind::None), carry(FeedbackKind::Carry);
   for (auto _ : state) {
     const int rounds = std::max(16, static_cast<int>(200 * seconds_per_case()));
     for (int i = 0; i < rounds; ++i)
-      for (VotingMachine* machine : {&plain, &feedback, &carry}) machine->run_round();
-    Row row{"closing", "feedback", kAgents, kDimension};
-    row.more = {{"closing_ms", 1e3 * median_of(feedback.closings)},
-                {"closing_against_none", ratio_of(feedback.closings, plain.closings)},
-                {"round_ms", 1e3 * median_of(feedback.rounds)},
-                {"round_against_none", ratio_of(feedback.rounds, plain.rounds)},
-                {"carry_closing_ms", 1e3 * median_of(carry.closings)},
-                {"carry_round_ms", 1e3 * median_of(carry.rounds)},
-                {"carry_round_against_remainder", ratio_of(carry.rounds, feedback.rounds)}};
+      for (VotingMachine* machine : {&plain, &carry}) machine->run_round();
+    Row row{"closing", "carry", kAgents, kDimension};
+    row.more = {{"closing_ms", 1e3 * median_of(carry.closings)},
+                {"closing_against_none", ratio_of(carry.closings, plain.closings)},
+                {"round_ms", 1e3 * median_of(carry.rounds)},
+                {"round_against_none", ratio_of(carry.rounds, plain.rounds)}};
     report(state, row);
-    state.SetIterationTime(median_of(feedback.closings));
+    state.SetIterationTime(median_of(carry.closings));
   }
 }
 

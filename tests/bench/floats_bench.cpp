@@ -57,10 +57,6 @@ void pack(const Kernels& k, Floats& f) {
 void pack_momentum(const Kernels& k, Floats& f) {
   k.pack_momentum(f.x.data(), f.g.data(), 0.9F, f.x.size(), f.positive.data(), f.zero.data());
 }
-void pack_error_feedback(const Kernels& k, Floats& f) {
-  k.pack_error_feedback(f.x.data(), f.g.data(), 0.25F, f.x.size(), f.positive.data(),
-                        f.zero.data());
-}
 void apply(const Kernels& k, Floats& f) {
   k.apply_signs(f.x.data(), kEta, f.signs.data(), nullptr, f.x.size());
 }
@@ -75,7 +71,6 @@ void apply_and_digest(const Kernels& k, Floats& f) {
 const Case kCases[] = {
     {"pack", read_one, read_one, pack, true},
     {"momentum_and_pack", read_two, blend, pack_momentum, true},
-    {"error_feedback_and_pack", read_two, blend, pack_error_feedback, false},
     {"apply", read_one, update, apply, true},
     {"apply_with_ties", read_one, update, apply_ties, false},
     {"apply_and_digest", read_one, update, apply_and_digest, false},

@@ -68,6 +68,7 @@ double vote_ms(std::size_t threads, std::size_t local_steps, double seconds) {
   constexpr std::size_t kSamples = 1000;
   Job job;
   job.model = fashion_cnn();
+  if (local_steps > 1) job.feedback = FeedbackKind::Rotated;
   job.training.local_steps = local_steps;
   Rng rng(3);
   std::vector<std::uint8_t> pixels(kSamples * kFeatures);

@@ -23,7 +23,7 @@ signet_add_tests(round
           round/early_end_test.cpp round/holdout_test.cpp round/identity_test.cpp
           round/joining_test.cpp round/publishing_test.cpp round/pausing_test.cpp round/restart_test.cpp round/returning_test.cpp round/smoothness_test.cpp
           round/member_marks_test.cpp round/round_closing_test.cpp round/trainer_smoothness_test.cpp
-          round/feedback_test.cpp round/unequal_data_test.cpp round/votes_test.cpp
+          round/loss_advice_test.cpp round/votes_test.cpp
           round/tensor_merger_test.cpp round/privacy_test.cpp round/weights_test.cpp
   LINK signet::round)
 signet_add_tests(persistence

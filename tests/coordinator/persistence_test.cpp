@@ -175,10 +175,7 @@ std::unique_ptr<Store> changed_copy(Store& from, MemorySite& site, std::uint64_t
 TEMPLATE_TEST_CASE("a run that is recovered after any round continues as if it had not stopped",
                    "[coordinator][store]", MemorySite, SqliteSite) {
   Job job = saving_job();
-  if (GENERATE(false, true)) {
-    job.feedback = FeedbackKind::Remainder;
-    job.training.local_steps = 10;
-  }
+  if (GENERATE(false, true)) job.weights = VoteWeights::Mismatch;
   const std::size_t rounds = 70;
   const Undisturbed expected(job, rounds + 3);
   TestType site;

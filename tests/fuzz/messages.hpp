@@ -60,7 +60,6 @@ inline Message fuzz_message(FuzzInput& input, const FuzzScene& scene, Bytes& mem
           run, round,  digest,       1,
           1,   1,      input.byte(), (odd & 64U) != 0 ? Abstention::NotFinite : Abstention::None,
           "",  memory, plane};
-      vote.remembers = kind < 128;
       if ((odd & 128U) != 0)
         for (float* figure : {&vote.local, &vote.cross, &vote.loss})
           *figure = input.number<float>();

@@ -25,11 +25,10 @@ void fuzz_job(ByteView input) {
 }
 
 std::vector<Bytes> job_seeds() {
-  Job unequal = small_job();
-  unequal.distribution = Distribution::Unequal;
-  unequal.weights = VoteWeights::Mismatch;
+  const std::string retired =
+      std::string("training.noise = 0\nvote.feedback = 'remainder'\n") + kSmallJobText;
   return {bytes_of(sample_job()), bytes_of(kSmallJobText), bytes_of(canonical_text(small_job())),
-          bytes_of(canonical_text(unequal)), bytes_of(R"(name = "private"
+          bytes_of(retired), bytes_of(R"(name = "private"
 data = { format = "csv", targets = ["a"], ahead = 1, window = { rows = 2, step = 3 }, time = ["hour"] }
 model = { loss = "mean_squared_error", layers = [{ type = "dense" }] }
 privacy = { epsilon = 3, delta = 1e-6, sample_rate = 0.1, ranges = { a = [0, 1], b = [-5, 5] } }

@@ -6,7 +6,6 @@
 #include "coordinator/store/round_journal.hpp"
 #include "coordinator/store/store.hpp"
 #include "core/rules/carry_state.hpp"
-#include "core/vote/vote_feedback.hpp"
 #include "core/vote/voter_trust.hpp"
 #include "tests/coordinator/store/crash_disk.hpp"
 #include "tests/coordinator/store/store_samples.hpp"
@@ -114,7 +113,6 @@ void fuzz_saved_memory(ByteView input) {
   Job job = small_job();
   const std::uint8_t rules = parts.byte();
   if ((rules & 1U) != 0) job.weights = VoteWeights::Mismatch;
-  if ((rules & 2U) != 0) job.distribution = Distribution::Unequal;
   if (rules == 4) job.distribution = Distribution::Auto;
   const ByteView memory = parts.take(input.size());
   static_cast<void>(bool{unpack_normalisation(memory)});
@@ -130,15 +128,13 @@ std::vector<Bytes> saved_memory_seeds() {
   trust.resize(trust.size() + 24);
   const Bytes more = VoterTrust().state();
   trust.insert(trust.end(), more.begin(), more.end());
-  // Unequal data: rms(x_0) = 1 of the controller, then the feedback.
-  const Bytes rate = FuzzScript().add({2, 8}).add_zeros(3 + 6).add({0xf0, 0x3f}).bytes();
   // Votes with a carry, after the search for their units.
   CarryState state(small_job(), kFuzzDimension);
   state.begin_search();
   while (!state.carries()) state.means->adapt_units(Overflows(overflow_bytes(kFuzzDimension)), 0);
   Bytes carry = state.state(Bytes(24)).joined();
   carry.insert(carry.begin(), std::byte{4});
-  return {Bytes(25), trust, VoteFeedback(kFuzzDimension, 4, 1).shared_state(rate).joined(), carry};
+  return {Bytes(25), trust, carry};
 }
 
 void fuzz_saved_marks(ByteView input) {

@@ -7,6 +7,8 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from scene import Scene
+
 #: Keys with texts for people, which later versions may reword.
 TEXTS = ("ended", "problem", "remark", "remedy", "text", "trivial", "waiting", "warnings")
 
@@ -35,3 +37,17 @@ class GoldenTest(unittest.TestCase):
             self.assertTrue(math.isclose(now, before, rel_tol=tolerance), f"{path}: {now}, before {before}")
         else:
             self.assertEqual(now, before, path)
+
+    def assert_retired_run_ends(self, scene: Scene) -> None:
+        """Without any board, and again if it is opened again. The run keeps its history, and writes its model."""
+        before = scene.saved_run()
+        for _ in range(2):
+            scene.start_coordinator()
+            scene.finish()
+            now = scene.saved_run()
+            status = now["status"][0]
+            self.assert_contains(status, {key: before["status"][0][key] for key in ("run", "round")})
+            self.assertEqual(status["state"], "stopped")
+            self.assertIn("its voting rule was removed", status["ended"])
+            self.assertEqual(now["rounds"], before["rounds"])
+            self.assertTrue((scene.folder / "run.safetensors").exists())

@@ -38,13 +38,21 @@ inline std::vector<std::string> folders_in(const std::string& name, std::size_t 
   return folders;
 }
 
+inline std::string without_retired_lines(std::string saved) {
+  for (const std::string_view line : {"training.noise = 0\n", "training.error_feedback = 0\n"})
+    if (const std::size_t at = saved.find(line); at != std::string::npos)
+      saved.erase(at, line.size());
+  return saved;
+}
+
 /// Agents refuse a job with a key that they do not know, so the text must not get more keys either.
 inline void check_saved_job(const std::string& name) {
   INFO(name);
   const std::string saved = to_text(golden_bytes(name));
-  const auto job = parse_job(saved, "saved-job.toml");
+  const auto job = parse_stored_job(saved, "saved-job.toml");
   if (!job) FAIL(job.error().message);
-  CHECK(lines_of(canonical_text(*job)) == lines_of(saved));
+  CHECK(lines_of(canonical_text(*job)) == lines_of(without_retired_lines(saved)));
+  CHECK_FALSE(job->has_retired_rule);
 }
 
 /// `added` has the prefixes of the keys that programs write besides those of the model's card.

@@ -7,9 +7,9 @@ import unittest
 from pathlib import Path
 
 from golden_case import GoldenTest, answers_of
-from scene import BOARDS, Programs, Scene, metadata_of, tensors_of
+from scene import BOARDS, Programs, Scene, metadata_of
 from v10_runs import START, STEP, predictions
-from v11_runs import ALARM, STOPPED_IN_ROUND, add_later_rows, alarms_of, finish_unequal
+from v11_runs import ALARM, STOPPED_IN_ROUND, add_later_rows, alarms_of
 from v3_runs import saved_runs
 from v4_fleet import copy_fleet, serve_with_keys
 from v5_runs import retrain, serve_boards
@@ -73,14 +73,9 @@ class UnequalRun(GoldenTest):
         with Scene(PROGRAMS, self.folder) as scene:
             self.assert_contains(scene.saved_run(), before)
 
-    def test_it_continues_bit_for_bit(self) -> None:
+    def test_it_ends_with_its_model(self) -> None:
         with Scene(PROGRAMS, self.folder) as scene:
-            finish_unequal(scene)
-            now, before = scene.folder / "run.safetensors", self.folder / "final.safetensors"
-            self.assertEqual(tensors_of(now), tensors_of(before))
-            # A run that began anew would have another identifier.
-            for key in ("run", "digest"):
-                self.assertEqual(metadata_of(now)[key], metadata_of(before)[key])
+            self.assert_retired_run_ends(scene)
 
 
 if __name__ == "__main__":

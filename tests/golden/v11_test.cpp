@@ -33,7 +33,9 @@ TEST_CASE("the deployments of version 11 keep their reports of alarms", "[golden
 }
 
 TEST_CASE("a saved job of version 11 keeps its local steps", "[golden][job]") {
-  golden::check_saved_job("v11/unequal/saved-job.toml");
+  const auto job = parse_stored_job(to_text(golden_bytes("v11/unequal/saved-job.toml")), "job");
+  REQUIRE(job);
+  CHECK(job->has_retired_rule);
 }
 
 }  // namespace signet::test::v11

@@ -107,7 +107,6 @@ inline Welcome welcome() {
   made.terms = terms();
   made.tensors = tensors();
   made.omit_moments = made.adapt = made.serving = true;
-  made.omit_class_samples = true;
   return made;
 }
 

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import json
 import shutil
+import subprocess
 import sys
 import unittest
 from pathlib import Path
@@ -65,6 +66,21 @@ class KilledRuns(GoldenTest):
                 scene.finish()
                 self.assertEqual(tensors_of(scene.folder / "run.safetensors"),
                                  tensors_of(GOLDEN / run / "killed.safetensors"))
+
+    def test_the_run_of_the_retired_rule_ends_with_its_model(self) -> None:
+        with Scene(PROGRAMS, GOLDEN / "unequal") as scene:
+            self.assert_retired_run_ends(scene)
+            self.assertEqual(tensors_of(scene.folder / "run.safetensors"),
+                             tensors_of(GOLDEN / "unequal/killed.safetensors"))
+
+    def test_the_retired_rule_begins_no_new_run(self) -> None:
+        with Scene(PROGRAMS, GOLDEN / "unequal") as scene:
+            before = scene.saved_run()
+            done = subprocess.run([PROGRAMS.coordinator, "run", "job.toml", "--state", "run.signet", "--fresh"],
+                                  cwd=scene.folder, capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 3)
+            self.assertIn("data.distribution: selects a voting rule that was removed", done.stderr)
+            self.assertEqual(scene.saved_run(), before)
 
     def test_the_rotated_run_of_an_external_model_continues_bit_for_bit(self) -> None:
         with Scene(PROGRAMS, GOLDEN / "rotated") as scene:

@@ -66,7 +66,8 @@ class SavedRuns(GoldenTest):
             agent.sendall(recorded.hello)
             welcome = read_message(stream)
             self.assertEqual(HEADER.unpack_from(welcome)[:-1], HEADER.unpack_from(recorded.welcome)[:-1])
-            self.assert_contains(json.loads(welcome[HEADER.size:]), json.loads(recorded.welcome[HEADER.size:]))
+            before = json.loads(recorded.welcome[HEADER.size:])
+            self.assert_contains(json.loads(welcome[HEADER.size:]), {**before, "local_rate": 0})
             while request := read_message(stream):
                 if (type_of(request), round_of(request)) == (TRAIN, ROUNDS.stop):
                     # The agent may ask for this gradient before it learns that the run is over.
@@ -81,7 +82,7 @@ class SavedRuns(GoldenTest):
         return rounds
 
     def test_interrupted_runs_continue_bit_for_bit_with_their_trainers(self) -> None:
-        for state in ("feedback/killed", "feedback/stopped", "weights/killed", "weights/stopped"):
+        for state in ("weights/killed", "weights/stopped"):
             with self.subTest(state), Scene(PROGRAMS, (GOLDEN / state).parent, GOLDEN / state) as scene:
                 scene.start_coordinator()
                 scene.start_agents()
@@ -94,6 +95,15 @@ class SavedRuns(GoldenTest):
                 self.assertEqual(tensors_of(scene.folder / "run.safetensors"),
                                  tensors_of(GOLDEN / state / "final.safetensors"))
 
+    def test_interrupted_runs_of_the_retired_rule_end_with_their_model(self) -> None:
+        for state in ("feedback/killed", "feedback/stopped"):
+            with self.subTest(state), Scene(PROGRAMS, GOLDEN / "feedback", GOLDEN / state) as scene:
+                self.assert_retired_run_ends(scene)
+                # The first request to a trainer had the parameters of the open round.
+                request = next(one for one in conversation_of(state, BOARDS[0]).answers if type_of(one) == TRAIN)
+                (values,) = tensors_of(scene.folder / "run.safetensors").values()
+                self.assertEqual(np.array(values, "<f4").tobytes(), request[HEADER.size:])
+
     def test_a_finished_run_exports_its_model_again(self) -> None:
         with Scene(PROGRAMS, GOLDEN / "windows") as scene:
             shutil.copy(GOLDEN / "windows/stopped/run.signet", scene.folder)
@@ -104,18 +114,22 @@ class SavedRuns(GoldenTest):
             self.assert_contains(scene.ask("predict", "run.safetensors", str(TABLES / "test.csv")),
                                  golden_json("windows/predictions.json"), 1e-4)
 
-    def test_finished_runs_take_more_rounds_and_boards_keep_their_local_layers(self) -> None:
-        for run in ("windows", "local"):
-            options = ["--data", str(TABLES)] if run == "windows" else []
-            with self.subTest(run), Scene(PROGRAMS, GOLDEN / run, GOLDEN / run / "stopped") as scene:
-                scene.start_coordinator("--rounds", "41", *options)
-                scene.start_agents(TABLES)
-                scene.finish()
-                self.assertEqual(scene.saved_run()["status"][0]["round"], 41)
-                for board in BOARDS:
-                    now = tensors_of(scene.folder / f"{board}.safetensors")
-                    for name, before in tensors_of(GOLDEN / run / f"stopped/{board}.safetensors").items():
-                        np.testing.assert_allclose(now[name], before, atol=0.05, err_msg=f"{name} of {board}")
+    def test_a_finished_run_of_the_retired_rule_takes_no_more_rounds(self) -> None:
+        with Scene(PROGRAMS, GOLDEN / "windows", GOLDEN / "windows/stopped") as scene:
+            scene.start_coordinator("--rounds", "41", "--data", str(TABLES))
+            scene.finish()
+            self.assertEqual(scene.saved_run()["status"][0]["round"], 40)
+
+    def test_a_finished_run_takes_more_rounds_and_boards_keep_their_local_layers(self) -> None:
+        with Scene(PROGRAMS, GOLDEN / "local", GOLDEN / "local/stopped") as scene:
+            scene.start_coordinator("--rounds", "41")
+            scene.start_agents(TABLES)
+            scene.finish()
+            self.assertEqual(scene.saved_run()["status"][0]["round"], 41)
+            for board in BOARDS:
+                now = tensors_of(scene.folder / f"{board}.safetensors")
+                for name, before in tensors_of(GOLDEN / f"local/stopped/{board}.safetensors").items():
+                    np.testing.assert_allclose(now[name], before, atol=0.05, err_msg=f"{name} of {board}")
 
 
 class Models(GoldenTest):
@@ -130,6 +144,8 @@ class Models(GoldenTest):
         (values,) = tensors_of(model).values()
         self.assertEqual(tuple(signet.load(str(model))), values)
         with Scene(PROGRAMS, GOLDEN / "feedback") as scene:
+            job = scene.folder / "job.toml"
+            job.write_text(job.read_text().replace('"unequal"', '"auto"'))
             shutil.copy(model, scene.folder / "start.safetensors")
             scene.start_coordinator()
             scene.start_agents()

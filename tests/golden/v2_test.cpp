@@ -8,6 +8,7 @@
 #include "core/job/job.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/golden/fleet_values.hpp"
+#include "tests/golden/golden_checks.hpp"
 #include "tests/golden/golden_files.hpp"
 #include "tests/support/catch.hpp"
 
@@ -28,7 +29,7 @@ std::string saved_job(const std::string& run) {
 }
 
 Job parsed(const std::string& text) {
-  auto job = parse_job(text, "job.toml");
+  auto job = parse_stored_job(text, "job.toml");
   if (!job) FAIL(job.error().message);
   return *std::move(job);
 }
@@ -49,10 +50,10 @@ TEST_CASE("the fleet file of version 2 has its boards and tokens", "[golden][sto
 }
 
 TEST_CASE("the saved jobs of version 2 keep the value of every key", "[golden][job]") {
-  for (const char* run : {"feedback", "weights", "windows", "local"}) {
+  for (const char* run : {"weights", "local"}) {
     const std::string saved = saved_job(run), now = "\n" + canonical_text(parsed(saved));
     INFO(run << now);
-    std::istringstream lines(saved);
+    std::istringstream lines(golden::without_retired_lines(saved));
     for (std::string line; std::getline(lines, line);) {
       INFO(line);
       CHECK(now.find("\n" + line + "\n") != std::string::npos);
@@ -60,14 +61,8 @@ TEST_CASE("the saved jobs of version 2 keep the value of every key", "[golden][j
   }
 }
 
-TEST_CASE("a saved job of version 2 keeps the defaults of its vote feedback", "[golden][job]") {
-  const Job job = parsed(saved_job("feedback"));
-  CHECK(vote_feedback(job) == FeedbackKind::Remainder);
-  const VotePlan plan = vote_plan(job);
-  CHECK(plan.local_steps == 10);
-  CHECK(plan.local_rate == 0.05);
-  CHECK(plan.noise == 2);
-  CHECK(plan.error_feedback == 0);
+TEST_CASE("the saved jobs of version 2 with unequal data have a retired rule", "[golden][job]") {
+  for (const char* run : {"feedback", "windows"}) CHECK(parsed(saved_job(run)).has_retired_rule);
 }
 
 }  // namespace signet::test::v2

@@ -69,7 +69,7 @@ Dataset data_of(const Job& job) {
 /// The largest one.
 std::size_t micro_batch_of(const Job& job) {
   // Local steps of a dense network are not split.
-  if (vote_plan(job).local_steps > 1 &&
+  if (vote_rule_type(job).takes_steps &&
       std::ranges::none_of(job.model.layers, is_convolution, &LayerSpec::kind))
     return job.training.batch;
   return (job.training.batch + job.training.micro_batches - 1) / job.training.micro_batches;
@@ -94,19 +94,16 @@ void check(const std::string& who, const Job& job, std::uint64_t taken, double s
   CHECK(measured >= stated / 3 - 4 * kMebi);
 }
 
-/// All jobs, and again with unequal data and with rotated votes, where they have no rule yet.
+/// All jobs, and again with rotated votes, where they have no rule yet.
 std::vector<Job> jobs_by_rule() {
   std::vector<Job> all = jobs();
-  for (Job job : jobs()) {
-    if (job.privacy.enabled() || rotates_votes(job)) continue;
+  for (const Job& job : jobs()) {
+    if (job.privacy.enabled() || vote_rule_type(job).rotates) continue;
     all.push_back(job);
     all.back().distribution = Distribution::Equal;
     all.back().feedback = FeedbackKind::Rotated;
     all.back().training.local_steps = 2;
     all.back().name += "*";
-    job.distribution = Distribution::Unequal;
-    job.name += "+";
-    all.push_back(std::move(job));
   }
   return all;
 }
@@ -125,7 +122,7 @@ void learn_twice(const Job& job, std::size_t threads, const std::function<void()
            team.run(count, compute, merge);
          }});
     learner->set_normalisation(normalisation_from(learner->summary()));
-    learner->use_terms({0.01F, 0.01F, true}, AgentId{0});
+    learner->use_terms({.step = 0.01F}, AgentId{0});
     const std::vector<float> initial = learner->initial_parameters();
     Replica replica(initial, RoundId{0});
     for (std::uint64_t round = 0; round < 2; ++round) {
@@ -146,7 +143,7 @@ TEST_CASE("an agent's memory follows from parameters, micro-batch and network", 
           [&](const std::function<void()>& begin) { learn_twice(job, threads, begin); });
       const double thread = drawn * s.sample + s.flow + 1.5 * kMebi;
       const auto more = static_cast<double>(threads - 1);
-      const double steps = (vote_plan(job).local_steps > 1 ? 4 : 0) + (rotates_votes(job) ? 4 : 0);
+      const double steps = vote_rule_type(job).takes_steps ? 8 : 0;
       check("agent", job, taken,
             (26 + steps) * s.parameters + thread + more * (thread + 4 * s.parameters) + kMebi);
     }
@@ -205,7 +202,6 @@ void coordinate(Job job, const std::function<void()>& begin) {
       vote.digest = (*machine)->replica().digest();
       vote.local = vote.cross = vote.loss = 1;
       vote.samples = 1;
-      vote.remembers = true;
       vote.signs = signs.bytes();
       step(i, vote);
     }
@@ -222,8 +218,7 @@ TEST_CASE("a coordinator's memory follows from parameters, agents and an evaluat
     REQUIRE(evaluator);
     const auto agents = static_cast<double>(job.round.agents);
     const auto evaluation = static_cast<double>(evaluator->working_bytes());
-    const double unequal = job.distribution == Distribution::Unequal ? 6 : 0;
-    const double feedback = rotates_votes(job) ? 16 : unequal;
+    const double feedback = vote_rule_type(job).rotates ? 16 : 0;
     const double stated = (18 + agents / 4 + feedback) * s.parameters + evaluation + 0.5 * kMebi;
     check("coordinator", job, taken, stated);
     // What the guard against floods allows for is more.

@@ -22,7 +22,6 @@ sys.modules["digits"] = mock.MagicMock()
 
 import absence  # noqa: E402
 import batches  # noqa: E402
-import combinations  # noqa: E402
 import distribution  # noqa: E402
 import estimates  # noqa: E402
 import fig2  # noqa: E402
@@ -32,7 +31,6 @@ import runs  # noqa: E402
 import sets  # noqa: E402
 import smoothness  # noqa: E402
 import traffic  # noqa: E402
-import unequal  # noqa: E402
 from study import Arm  # noqa: E402
 
 FEATURES, HIDDEN, CLASSES, TRAIN, TEST = 32, 24, 10, 2000, 1000
@@ -94,8 +92,8 @@ class SmallStudiesTest(unittest.TestCase):
         centres = [[coin.gauss(0, 0.8) for _ in range(FEATURES)] for _ in range(CLASSES)]
         write_blobs(os.path.join(root, "data", "train.csv"), TRAIN, centres, coin)
         write_blobs(os.path.join(root, "data", "test.csv"), TEST, centres, coin)
-        for study in (absence, batches, combinations, distribution, estimates, fig2, grid, liars, traffic,
-                      smoothness, unequal):
+        for study in (absence, batches, distribution, estimates, fig2, grid, liars, traffic,
+                      smoothness):
             study.Runner = SmallRunner
 
     @classmethod
@@ -144,20 +142,6 @@ class SmallStudiesTest(unittest.TestCase):
         self.assertGreater(best["default"], 0.8)
         for name in ("mh_signsgd", "sgd", "adam"):
             self.assertGreater(best["default"], best[name] - 0.04, name)
-
-    def test_unequal_is_near_the_best_full_precision_method_at_a_part_of_the_bytes(self):
-        with mock.patch.multiple(unequal, SPLITS=["classes:1"], BATCHES={10: 16}, STEPS=1000,
-                                 ANCHORS={name: unequal.ANCHORS[name] for name in
-                                          ("fedavg, constant", "scaffold, cosine")}):
-            study = unequal.measure(self.options(quick=False, only=["mlp"], seeds=2))
-            row = unequal.row_of(study, ("mlp", "classes:1", 10))
-            best = row[unequal.best_anchor(row)]
-        self.assertGreater(row["unequal"]["test_accuracy"], best["test_accuracy"] - 0.12)
-        self.assertLess(row["unequal"]["bytes"], best["bytes"] / 8)
-        # The rate matters, and the best one lies between others.
-        tried = {float(rate): values[0] for rate, values in best["by_rate"].items()}
-        self.assertLess(min(tried), best["rate"])
-        self.assertGreater(max(tried), best["rate"])
 
     def test_distribution_shows_the_default_near_pooled_adam_where_the_majority_fails(self):
         with mock.patch.multiple(distribution, CELLS=[("mlp", "classes:1")], BUDGETS={"mlp": (400, 16, 0.0)}):
@@ -217,14 +201,6 @@ class SmallStudiesTest(unittest.TestCase):
         rows += [[*(f"{draw.random():.3f}" for _ in range(FEATURES)), str(int(i % 20 == 0))] for i in range(TRAIN)]
         self.assertFalse(self.train_set("".join(",".join(row) + "\n" for row in rows)).is_offered)
         self.assertEqual(sets.offer_text([True, False, False]), "NOTHING in 2 of 3")
-
-    def test_combinations_are_better_than_nothing(self):
-        with mock.patch.multiple(combinations, SPLITS=["classes:1"], STEPS=1000):
-            study = combinations.measure(self.options(quick=False, seeds=3))
-        cell = ("classes:1",)
-        self.assertEqual(len(study.arms[cell]), len(combinations.ARMS))
-        self.assertGreater(study.accuracy(cell, Arm("local steps + noise + feedback")),
-                           study.accuracy(cell, Arm("none")) + 0.03)
 
     def test_liars_cost_less_where_votes_are_weighed(self):
         with mock.patch.multiple(liars, KINDS=["flip"], SHARES=[0.45], ROUNDS=300):

@@ -20,7 +20,6 @@ import jobs  # noqa: E402
 import output  # noqa: E402
 from runs import Run, Runner  # noqa: E402
 from study import Arm, Study, neighbours, next_rate  # noqa: E402
-import unequal  # noqa: E402
 
 # Counts its calls in the file "calls"; accurate where --rate is near 0.01 and --momentum near 0.7, and for some seeds.
 STAND_IN = """#!{python}
@@ -45,14 +44,14 @@ class JobTest(unittest.TestCase):
     def test_keys_are_set_where_they_are_and_where_they_are_not(self):
         text = '[rate]\ncontroller = "guarded"\n\n[stop]\nrounds = 5\n'
         changed = jobs.with_keys(text, {"rate.controller": "fixed", "rate.value": 1e-05,
-                                        "data.distribution": "unequal", "stop.rounds": 7})
+                                        "data.distribution": "equal", "stop.rounds": 7})
         lines = changed.split("\n")
         self.assertIn('controller = "fixed"', lines)
         self.assertNotIn('controller = "guarded"', lines)
         self.assertLess(lines.index("[rate]"), lines.index("value = 1e-05"))
         self.assertLess(lines.index("value = 1e-05"), lines.index("[stop]"))
         self.assertIn("rounds = 7", lines)
-        self.assertLess(lines.index("[data]"), lines.index('distribution = "unequal"'))
+        self.assertLess(lines.index("[data]"), lines.index('distribution = "equal"'))
 
     def test_a_key_is_not_taken_for_one_of_another_table_or_a_longer_one(self):
         text = "[a]\nrate = 1\nrate_max = 2\n[b]\nrate = 3\n"
@@ -182,44 +181,6 @@ class RunnerTest(unittest.TestCase):
         self.assertEqual(next_rate({0.1: 0.0}), 0.15)
         self.assertEqual(next_rate({0.1: 0.0, 0.15: 0.0}), 0.0667)
         self.assertIsNone(next_rate({0.1: 0.4, 0.15: 0.0, 0.0667: 0.3}))
-
-
-class UnequalTest(unittest.TestCase):
-    @staticmethod
-    def row_of(model, ours, seeds=(11, 12)):
-        row = {"model": model, "split": "classes:1", "agents": 10, "seeds": list(seeds),
-               "version": "signet 1"}
-        for number, name in enumerate([unequal.OURS, *unequal.ANCHORS]):
-            accuracy = ours if name == unequal.OURS else 0.7 + number / 100
-            row[name] = {"rate": None if name == unequal.OURS else 0.1, "test_accuracy": accuracy,
-                         "by_seed": [accuracy - 0.01, accuracy + 0.01], "by_rate": {},
-                         "bytes": 10 if name == unequal.OURS else 320}
-        return row
-
-    def test_later_parts_of_the_study_add_to_the_earlier_ones(self):
-        with tempfile.TemporaryDirectory() as folder:
-            path = os.path.join(folder, "unequal.json")
-            cnn, old = self.row_of("cnn", 0.8), self.row_of("mlp", 0.5)
-            self.assertEqual(unequal.with_earlier([cnn], path), [cnn])
-            output.write_json(path, {"cells": [cnn, old]})
-            new = self.row_of("mlp", 0.9)
-            self.assertEqual(unequal.with_earlier([new], path), [new, cnn])
-
-    def test_a_file_of_a_version_with_other_methods_is_left_out(self):
-        with tempfile.TemporaryDirectory() as folder:
-            path = os.path.join(folder, "unequal.json")
-            output.write_json(path, {"cells": [{"model": "cnn", "split": "classes:1", "agents": 10,
-                                                "fedavg": {}}]})
-            new = self.row_of("mlp", 0.9)
-            self.assertEqual(unequal.with_earlier([new], path), [new])
-
-    def test_the_table_compares_with_the_best_of_the_other_methods(self):
-        table = unequal.table_of([self.row_of("mlp", 0.75)])
-        self.assertIn("0.7500 ± 0.0141 ", table)
-        self.assertIn("0.7600 ± 0.0141 (0.1)", table)
-        difference = next(line for line in table.splitlines() if "best other" in line)
-        self.assertEqual(difference.split("|")[2].strip(), "-1.00")
-        self.assertIn("1/32", table)
 
 
 class OutputTest(unittest.TestCase):

@@ -28,7 +28,7 @@ struct Trial {
   std::array<std::size_t, kWords> of_honest{}, of_liars{};
   std::size_t accused = 0;    ///< honest agents with a remark that accuses
   std::size_t named = 0;      ///< liars with one
-  bool unequal_data = false;  ///< the log advised data.distribution = "unequal"
+  bool unequal_data = false;  ///< the log said that the data differ
   std::string first_wrong;    ///< remark that accused an honest agent
 };
 

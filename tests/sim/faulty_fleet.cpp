@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/random.hpp"
+#include "core/job/vote_method.hpp"
 #include "core/vote/majority_tally.hpp"
 #include "tests/coordinator/store/crash_disk.hpp"
 #include "tests/sim/stub_trainer.hpp"
@@ -91,11 +92,6 @@ void draw_job(Draw& draw, FaultyFleet& drawn) {
   if (draw.one_in(8)) job.weights = VoteWeights::Mismatch;
   if (job.rate.controller != ControllerKind::Cosine && job.stop.rounds % 4 == 0)
     job.rate.smoothness = BySecant{};
-  if (job.stop.rounds % 3 == 1) {
-    job.feedback = FeedbackKind::Remainder;
-    if (job.rate.controller == ControllerKind::Guarded && job.stop.rounds % 4 != 0)
-      job.training.local_steps = 10;
-  }
   // Deadlines on both sides of all the other waits.
   job.round.deadline_min = milliseconds(10) + draw.up_to_ms(3000);
   job.round.deadline_max = job.round.deadline_min + draw.up_to_ms(60'000);
@@ -164,7 +160,7 @@ void draw_carry(FaultyFleet& drawn) {
   Job automatic = job;
   automatic.distribution = Distribution::Auto;
   Draw draw(mix(drawn.seed, 0x63617272));
-  if (!chooses_rule(automatic) || draw.one_in(2)) return;
+  if (vote_method(automatic).rule != RuleKind::MajorityThenCarry || draw.one_in(2)) return;
   if (job.rate.controller == ControllerKind::Paper || job.stop.rounds % 4 == 0) {
     job.feedback = FeedbackKind::Carry;
   } else {

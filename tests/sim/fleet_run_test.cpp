@@ -93,7 +93,7 @@ TEST_CASE("weighted votes end at the same digest, however often the coordinator 
 TEST_CASE("every voting rule trains, and satisfies the referee through restarts", "[sim]") {
   FleetFaults faults;
   faults.coordinator_crash = 0.01;
-  for (const std::string& lines : test::rule_combinations()) {
+  for (const std::string& lines : test::rule_examples()) {
     INFO(lines);
     const auto result = run_fleet(*test::job_with(lines), faults);
     for (const auto& v : result.violations) FAIL_CHECK(v);

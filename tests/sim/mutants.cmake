@@ -89,14 +89,6 @@ signet_mutant(reliabilities-forgotten "a restart forgets what voters have shown 
   core/rules/learned_weights.cpp
 [[trust_.restore(parts->second)]] [[Status()]])
 
-signet_mutant(feedback-forgotten "a restart forgets what majorities left out"
-  core/rules/remainder.cpp
-[[feedback_.restore(parts->second)]] [[Status()]])
-signet_mutant(feedback-unpaid "a restart forgets what the last outcome takes out of the feedback"
-  core/vote/vote_feedback.cpp
-[[  paid_ = numbers.paid;
-]] "")
-
 # --- invariant 2: equal replicas -------------------------------------------------------------
 
 signet_mutant(ties-forgotten-on-replay "a restart replays rounds without their ties"

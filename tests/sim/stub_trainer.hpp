@@ -26,7 +26,7 @@ class StubTrainer final : public Trainer {
         abstains_(job.training.zero == ZeroRule::Abstain),
         classes_(job.model.outputs) {
     if (job.evaluate.holdout) held_out_ = 20;
-    if (rotates_votes(job)) rotated_ = make_vote_encoder(job, dimension);
+    if (vote_rule_type(job).rotates) rotated_ = make_vote_encoder(job, dimension);
   }
 
   DataSummary summary() const override {

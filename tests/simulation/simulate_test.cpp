@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/signs/vote_limit.hpp"
 #include "simulation/liars.hpp"
 #include "tests/simulation/dealt_out.hpp"
 #include "tests/support/catch.hpp"
@@ -103,10 +102,10 @@ TEST_CASE("the default rate learns in 20 rounds as in 2000, with and without a k
     }
 }
 
-TEST_CASE("agents of one class each learn with the setting for unequal data", "[fleet]") {
+TEST_CASE("agents of one class each learn with rotated votes", "[fleet]") {
   const SimulateOptions one_class = with_split("classes:1");
   Job job = blobs_job(4, 60);
-  job.distribution = Distribution::Unequal;
+  job.feedback = FeedbackKind::Rotated;
   const Trace trace = trace_of(job, one_class);
   CHECK_FALSE(trace.diverged);
   CHECK(*trace.quality.score.accuracy > 0.95);
@@ -114,18 +113,6 @@ TEST_CASE("agents of one class each learn with the setting for unequal data", "[
   // One bit a parameter and round, as for equal data.
   const double bits = static_cast<double>(trace.bytes_up_per_agent) * 8 / 60;
   CHECK(bits < 212 + 8 * 300);  // 212 parameters, and what stands around them
-}
-
-TEST_CASE("with \"auto\" and a key of another rule, the classes decide", "[fleet]") {
-  Job job = blobs_job(4, 30);
-  job.training.local_steps = 2;
-  const auto digest_of = [&job](Distribution distribution, const std::string& split) {
-    job.distribution = distribution;
-    return trace_of(job, with_split(split)).digest;
-  };
-  CHECK(digest_of(Distribution::Auto, "classes:1") ==
-        digest_of(Distribution::Unequal, "classes:1"));
-  CHECK(digest_of(Distribution::Auto, "equal") == digest_of(Distribution::Equal, "equal"));
 }
 
 TEST_CASE("boards of unequal strength vote with batches of their own size", "[fleet]") {
@@ -160,26 +147,13 @@ TEST_CASE("the classes of a minority are learned after the model fits most board
       CAPTURE(agents, seed);
       Job job = blobs_job(agents, 40);
       job.seed = seed;
-      job.distribution = Distribution::Unequal;
+      job.feedback = FeedbackKind::Rotated;
       job.model.layers.front().units = 160;
       CHECK(*trace_of(job, with_split("classes:2")).quality.score.accuracy > 0.98);
     }
 }
 
-TEST_CASE("with unequal data, three liars of twelve do not spoil the model", "[fleet][liars]") {
-  Job job = blobs_job(12, 40);
-  job.distribution = Distribution::Unequal;
-  job.model.layers.front().units = 160;  // enough signs to measure the size of a vote
-  const Trace clean = trace_of(job, with_split("classes:2"));
-  for (const std::string kind : {"flip", "random", "constant", "collude"}) {
-    CAPTURE(kind);
-    SimulateOptions options = with_split("classes:2");
-    options.liars = with_liars("0.25:" + kind).liars;
-    CHECK(*trace_of(job, options).quality.score.accuracy > *clean.quality.score.accuracy - 0.02);
-  }
-}
-
-TEST_CASE("with unequal data, a linear model of similar sensors converges", "[fleet]") {
+TEST_CASE("with rotated votes, a linear model of similar sensors converges", "[fleet]") {
   constexpr std::size_t kSensors = 60;
   // Each sensor reads z with noise. The target is 20 + 4 z with noise of the variance 1.
   const auto readings = [](std::uint64_t seed) {
@@ -194,7 +168,8 @@ TEST_CASE("with unequal data, a linear model of similar sensors converges", "[fl
     return Dataset({kSensors}, std::move(values), {}, std::move(targets));
   };
   const auto job = parse_job(R"(name = "linear"
-data = { format = "csv", targets = ["y"], distribution = "unequal" }
+data = { format = "csv", targets = ["y"] }
+vote.feedback = "rotated"
 model = { input = [60], loss = "mean_squared_error", layers = [{ type = "dense", units = 1 }] }
 training.batch = 16
 round.agents = 4
@@ -207,35 +182,10 @@ stop.rounds = 70
   CHECK(trace->quality.score.loss < 1.5);
 }
 
-TEST_CASE("one voter may be left with the means of three", "[fleet][presence]") {
-  Job job = blobs_job(3, 200);
-  job.distribution = Distribution::Unequal;
-  job.training.noise = 1;  // no size limit
-  SimulateOptions options = with_liars("1:constant");
-  options.presence = {0.9, RoundRange{150, 195}};
-  // simulate() fails if the referee expects another margin than VoteFeedback::kMarginMax.
-  CHECK(trace_of(job, options).rounds == 200);
-}
-
-TEST_CASE("a biased vote has three quarters of +1, and keeps the size limit", "[fleet][liars]") {
-  Liars liars({1, LieKind::Bias}, 1, 1);
-  Contribution honest;
-  honest.finite = true;
-  honest.signs.signs = SignVector(10001);
-  const CommonNoise noise = common_noise(1, 12, AgentId{5}, RoundId{3}, 0.01);
-  CHECK(exceeds_limit(liars.reported(0, honest).signs.signs, {}, noise));
-  liars.use_noise(0, noise);
-  const SignVector& signs = liars.reported(0, honest).signs.signs;
-  CHECK_FALSE(exceeds_limit(signs, {}, noise));
-  int positive = 0;
-  for (std::size_t i = 0; i < signs.dimension(); ++i) positive += signs.positive(i) ? 1 : 0;
-  CHECK(positive == Approx(7500).margin(200));
-}
-
 TEST_CASE("agents that come and go take part in the same rounds with votes and with FedAvg",
           "[fleet][presence]") {
   Job job = blobs_job(12, 60);
-  job.distribution = Distribution::Unequal;
+  job.feedback = FeedbackKind::Rotated;
   SimulateOptions options = with_split("classes:1");
   options.presence = {0.33, RoundRange{20, 40}};
   const Presence presence(options.presence, 12, job.seed);

@@ -20,19 +20,10 @@ state.snapshot_every = 20
                    "job");
 }
 
-/// Lines for job_with(): each voting rule, and each pair that a job allows, with votes on gradients
-/// and on local steps.
-inline std::vector<std::string> rule_combinations() {
+/// Lines for job_with(), one for each voting rule.
+inline std::vector<std::string> rule_examples() {
   std::vector<std::string> all;
-  const auto types = vote_rule_types();
-  for (const char* votes : {"", "training.local_steps = 3\ntraining.noise = 2\n"})
-    for (std::size_t i = 0; i < types.size(); ++i)
-      for (std::size_t j = i; j < types.size(); ++j) {
-        std::string lines = votes;
-        lines.append(types[i]->example).append(i == j ? "" : types[j]->example);
-        const bool takes_noise = types[i] != &kRotatedRule;
-        if ((i == j && takes_noise) || job_with(lines)) all.push_back(lines);
-      }
+  for (const VoteRuleType& type : vote_rule_types()) all.emplace_back(type.example);
   return all;
 }
 

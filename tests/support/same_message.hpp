@@ -19,9 +19,9 @@ inline auto fields_of(const Hello& m) {
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, normalisation, name, digest, holdout, terms,
-               tensors, moments, counts, adapt, serving] = m;
+               tensors, moments, adapt, serving] = m;
   return std::tie(protocol, agent, run, job, begun, round, normalisation, name, digest, holdout,
-                  terms, tensors, moments, counts, adapt, serving);
+                  terms, tensors, moments, adapt, serving);
 }
 inline auto fields_of(const Refuse& m) {
   const auto& [reason, text, round, low, high, serving] = m;
@@ -29,11 +29,9 @@ inline auto fields_of(const Refuse& m) {
 }
 inline auto fields_of(const Vote& m) {
   const auto& [run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-               curvature, remembers, agreement, overflows, pattern, epsilon, probed, history,
-               hindrance] = m;
+               curvature, agreement, overflows, pattern, epsilon, probed, history, hindrance] = m;
   return std::tie(run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
-                  curvature, remembers, agreement, overflows, pattern, epsilon, probed, history,
-                  hindrance);
+                  curvature, agreement, overflows, pattern, epsilon, probed, history, hindrance);
 }
 inline auto fields_of(const Update& m) {
   const auto& [run, round, rate, digest, deadline, voters, signs, ties, measure, terms, merge,

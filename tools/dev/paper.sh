@@ -20,7 +20,7 @@ run_paper() { # STUDY [ARGUMENT...]
       targets=(signet-figure-1)
       need_packages build paper
       ;;
-    fig2 | unequal | combinations | batches | liars | absence | distribution | traffic | switch)
+    fig2 | batches | liars | absence | distribution | traffic | switch)
       need_packages build paper demo
       ;;
     sets | nights)
@@ -48,7 +48,7 @@ run_paper() { # STUDY [ARGUMENT...]
     curves) need_packages build paper ;;
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
-      fail_usage "./dev paper takes one of fig1, fig2, grid, unequal, combinations, batches," \
+      fail_usage "./dev paper takes one of fig1, fig2, grid, batches," \
         "smoothness, estimates, liars, absence, distribution, traffic, models, switch, sets, shuttle, fleets," \
         "nights, replay, curves"
       ;;

@@ -1,4 +1,4 @@
-"""Liars and absent agents where the agents' data are unequal: votes by default and with "unequal",
+"""Liars and absent agents where the agents' data are unequal: the default rule and rotated votes,
 beside FedAvg with the best of three ways to combine the agents' changes."""
 
 import argparse
@@ -38,7 +38,7 @@ def run_of(options: argparse.Namespace, cell: tuple, arm: Arm, seed: int) -> Run
     told = ["--agents", str(AGENTS), "--seed", str(seed), "--rounds", str(rounds), "--split", split,
             *conditions(rounds)[condition]]
     if arm.name in (OURS, DEFAULT):
-        keys["data.distribution"] = "unequal" if arm.name == OURS else "auto"
+        keys |= {"vote.feedback": "rotated"} if arm.name == OURS else {"data.distribution": "auto"}
     else:
         told += ["--method", "fedavg", "--schedule", "cosine", "--rate", repr(arm.rate),
                  "--local-steps", str(LOCAL_STEPS), "--combine", arm.name]
@@ -90,7 +90,7 @@ def table_of(rows: list[dict]) -> str:
         return output.number(row[name]) + lost
 
     return output.table(
-        ["split", "liars or absent", "default", "unequal", "FedAvg, best of three"],
+        ["split", "liars or absent", "default", "rotated", "FedAvg, best of three"],
         [[row["split"], row["condition"], cell(row, DEFAULT), cell(row, OURS),
           f"{cell(row, 'fedavg')}, {row['combine']}"] for row in rows])
 
@@ -100,7 +100,7 @@ def draw(options: argparse.Namespace, rows: list[dict], name: str) -> list[str]:
     figure, axes = plots.panels(len(splits), 5.0, 3.8)
     for axis, split in zip(axes, splits):
         chosen = [row for row in rows if row["split"] == split]
-        labels = {DEFAULT: "default", OURS: "unequal", "fedavg": "FedAvg, best of three"}
+        labels = {DEFAULT: "default", OURS: "rotated", "fedavg": "FedAvg, best of three"}
         for number, (key, label) in enumerate(labels.items()):
             axis.plot([row[key] for row in chosen], range(len(chosen)), label=label,
                       marker="^os"[number], linestyle="none", color=plots.COLOURS[number])

@@ -6,7 +6,6 @@ import os
 
 import absence
 import batches
-import combinations
 import curves
 import distribution
 import estimates
@@ -24,13 +23,11 @@ import shuttle
 import smoothness
 import switch
 import traffic
-import unequal
 
 STUDIES = {
     "fig1": (fig1, "Figure 1 of the paper: the synthetic problem."),
     "fig2": (fig2, "Figure 2 of the paper: rates of its network, tuned and not."),
     "grid": (grid, "The default controller against tuned rates, in many settings."),
-    "unequal": (unequal, "Agents with unequal data, against FedAvg."),
     "distribution": (distribution, "The default on equal and unequal splits, against Adam on the pooled data."),
     "traffic": (traffic, "Votes against tuned FedAvgM in 4 bits and in 1 bit, by bytes and by rounds."),
     "models": (models, "PyTorch models with the automatic rate, against tuned AdamW on the pooled data."),
@@ -41,7 +38,6 @@ STUDIES = {
     "nights": (nights, "Nightly retraining on real logs, against a new model."),
     "replay": (replay, "The models that boards use, night by night, on real histories with clean and spoiled logs."),
     "curves": (curves, "Forecasts of 24 steps and their intervals on real data."),
-    "combinations": (combinations, "Measures against unequal data, alone and together."),
     "batches": (batches, "Boards of different strength, and the weights of their votes."),
     "smoothness": (smoothness, "The L of equation (1): the dimension, tuned, and measured."),
     "estimates": (estimates, "The estimates of equation (1)'s sum, with both L."),

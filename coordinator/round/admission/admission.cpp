@@ -271,8 +271,6 @@ Welcome Admission::welcome_for(const Member& member) const {
   welcome.adapt = run_.job.training.adapt;
   welcome.serving = run_.out.serving();
   welcome.omit_moments = run_.job.normalise == Normalise::Board;
-  welcome.omit_class_samples = !welcome.begun && (run_.job.distribution != Distribution::Auto ||
-                                                  run_.job.distribution_follows);
   if (member.proven) welcome.name = member.name;
   if (!run_.job.start.empty()) welcome.digest = run_.replica.digest();
   return welcome;

@@ -21,12 +21,9 @@ std::optional<Refuse> refusal_of_hello(const Hello& hello, const std::string& ke
 /// a restart, it knows who is not back yet.
 class Admission {
  public:
-  /// `unequal_job_text` replaces `job_text` after use_unequal_job().
-  Admission(const RunContext& run, std::string job_text, std::string unequal_job_text,
-            ExpectedAgents expected)
+  Admission(const RunContext& run, std::string job_text, ExpectedAgents expected)
       : run_(run),
         job_text_(std::move(job_text)),
-        unequal_job_text_(std::move(unequal_job_text)),
         expected_(std::move(expected)),
         awaited_({}, run.job.round, {}) {}
 
@@ -57,7 +54,6 @@ class Admission {
   /// The member is gone.
   void stop_waiting(const std::string& name);
 
-  void use_unequal_job() { job_text_ = unequal_job_text_; }
   /// Without normalisation, terms and tensors.
   Welcome welcome_for(const Member& member) const;
   Heartbeat heartbeat_for(const Member& member) const;
@@ -85,7 +81,7 @@ class Admission {
   void save_agent(Member& member);
 
   RunContext run_;
-  std::string job_text_, unequal_job_text_;
+  std::string job_text_;
   ExpectedAgents expected_;
   AwaitedBoards awaited_;
   std::map<std::string, Hello> deferred_;  // see defer_data()

@@ -2,13 +2,15 @@
 
 #include <utility>
 
+#include "core/job/vote_method.hpp"
+
 namespace signet {
 
 namespace {
 
 /// The terms of each round tell agents when their trainers are to measure the smoothness.
 Job without_trainer_probes(Job job) {
-  if (probes_trainers(job)) job.rate.smoothness = ByDimension{};
+  if (vote_method(job).probes()) job.rate.smoothness = ByDimension{};
   return job;
 }
 
@@ -21,7 +23,7 @@ std::string text_for_offer(Job job) {
 std::string text_for_agents(Job job) {
   // A starting model is not whitened, so the boards keep their directions to themselves.
   if (!job.start.empty() && job.normalise == Normalise::Whiten) job.normalise = Normalise::Feature;
-  if (job.distribution == Distribution::Auto) job = decided(std::move(job), Distribution::Equal);
+  job.distribution = Distribution::Equal;  // the terms of a round announce a carry
   return canonical_text_for_run(without_trainer_probes(std::move(job)));
 }
 

@@ -14,7 +14,7 @@
 #include "core/data/names.hpp"
 #include "core/data/outlying_boards.hpp"
 #include "core/data/settings/steps.hpp"
-#include "core/vote/class_separation.hpp"
+#include "core/rules/table.hpp"
 
 namespace signet {
 
@@ -22,10 +22,6 @@ namespace {
 
 // Warnings on single agents, so that a large fleet does not fill the log.
 constexpr std::size_t kOutlyingLogged = 20;
-// From this class_separation() on, training for unequal data is better (docs/voting.md).
-constexpr double kSeparated = 0.02;
-// Few samples differ by chance. The separation must also be this many standard deviations.
-constexpr double kBeyondChance = 3;
 
 std::string entry_name(const Job& job, const DataSummary& data, const OutlyingEntry& one) {
   if (!one.target && data.mean.size() == 1 && columns_count(job) > 1) return "input";
@@ -67,27 +63,6 @@ std::string remedy_for_correct_values(const Job& job) {
                                 : "If the values are correct, set data.normalise = \"board\"";
 }
 
-/// Numbers of samples of each class, in a common order. Empty if an agent did not send them.
-std::vector<std::vector<std::uint32_t>> class_samples_of(const Roster::Participants& participants) {
-  std::vector<std::vector<std::uint32_t>> all;
-  std::map<std::string, std::size_t> places;  // of named classes
-  for (const Member* member : participants) {
-    if (!member->live() || !member->ready()) continue;
-    const DataSummary& data = member->data;
-    if (data.class_samples.empty()) return {};
-    std::vector<std::uint32_t> own;
-    for (std::size_t c = 0; c < data.class_samples.size(); ++c) {
-      const std::size_t place =
-          c < data.classes.size() ? places.try_emplace(data.classes[c], places.size()).first->second
-                                  : c;
-      if (own.size() <= place) own.resize(place + 1);
-      own[place] += data.class_samples[c];
-    }
-    all.push_back(std::move(own));
-  }
-  return all;
-}
-
 // Only a classifier has a known loss before training; 0 selects the loss of the first round.
 double loss_of_guessing(const ModelSpec& model) {
   return model.loss == LossKind::SoftmaxCrossEntropy && model.outputs > 1
@@ -106,27 +81,10 @@ std::string alike_classes(const std::vector<std::string>& classes) {
   return "";
 }
 
-bool has_own_class(const Member& board, const Roster::Participants& participants) {
-  const auto classes_of = [](const DataSummary& data) {
-    std::vector<std::string> names;
-    for (std::size_t c = 0; c < data.class_samples.size(); ++c)
-      if (data.class_samples[c] > 0)
-        names.push_back(c < data.classes.size() ? data.classes[c] : std::to_string(c));
-    return names;
-  };
-  std::map<std::string, std::size_t> boards;
-  for (const Member* member : participants)
-    for (const std::string& name : classes_of(member->data)) ++boards[name];
-  return std::ranges::any_of(classes_of(board.data), [&](const std::string& name) {
-    return 2 * boards[name] <= participants.size();
-  });
-}
-
 DataComparison::DataComparison(const Job& job)
     : likeness_(loss_of_guessing(job.model)),
-      local_steps_(vote_plan(job).local_steps),
-      advises_(job.distribution != Distribution::Unequal && !chooses_rule(job) &&
-               vote_feedback(job) != FeedbackKind::Carry && !rotates_votes(job)) {}
+      local_steps_(vote_method(job).local_steps),
+      advises_(!vote_rule_type(job).suits_unequal_data) {}
 
 std::vector<DataSummary> DataComparison::summaries_to_pool(const Job& job,
                                                            const Roster::Participants& participants,
@@ -173,21 +131,6 @@ std::vector<Note> DataComparison::check_few_samples(const Job& job, const Member
   return notes;
 }
 
-std::pair<Distribution, Note> DataComparison::find_distribution(
-    const Roster::Participants& participants) {
-  const auto samples = class_samples_of(participants);
-  const auto separation = class_separation(samples);
-  const auto because = [](const char* why, const char* found) {
-    return Note{NoteLevel::Info, std::string(why) + ", so data.distribution = \"auto\" means \"" +
-                                     found + "\" in this run"};
-  };
-  if (!separation)
-    return {Distribution::Equal, because("the agents have no classes to compare", "equal")};
-  if (*separation < std::max(kSeparated, kBeyondChance * separation_by_chance(samples)))
-    return {Distribution::Equal, because("the agents have similar classes", "equal")};
-  return {Distribution::Unequal, because("the agents have different classes", "unequal")};
-}
-
 std::optional<Note> DataComparison::compare_losses(const Roster::Participants& participants) {
   // The loss of a vote by local steps is that of the first step, at the x_k that all agents share.
   for (const Member* member : participants)
@@ -199,7 +142,7 @@ std::optional<Note> DataComparison::compare_losses(const Roster::Participants& p
   advises_ = false;
   return Note{NoteLevel::Warning,
               "the agents' data seem to differ: some agents consistently have a larger loss than "
-              "others; for such data, set data.distribution = \"auto\""};
+              "others; for such data, use the default voting rule (docs/voting.md)"};
 }
 
 }  // namespace signet

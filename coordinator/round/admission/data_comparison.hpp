@@ -3,7 +3,6 @@
 #include <cstddef>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "coordinator/roster/roster.hpp"
@@ -16,9 +15,6 @@ namespace signet {
 /// A text that names the first two classes that differ only in letter case, or "". Single letters,
 /// such as a and A, are taken for different classes.
 std::string alike_classes(const std::vector<std::string>& classes);
-
-/// True if this board has samples of a class that most other boards lack.
-bool has_own_class(const Member& board, const Roster::Participants& participants);
 
 /// Compares the agents' data, of which the coordinator has only summaries and losses, and returns
 /// log lines for the operator.
@@ -34,10 +30,6 @@ class DataComparison {
 
   /// Notes on the figures that an agent withholds because it has too few samples.
   static std::vector<Note> check_few_samples(const Job& job, const Member& member);
-
-  /// The distribution of the boards' classes, for Distribution::Auto, and a note that gives the
-  /// reason. Data without labels count as equal, because nothing is known of them yet.
-  static std::pair<Distribution, Note> find_distribution(const Roster::Participants& participants);
 
   /// Compares the losses of a closed round. Returns advice, once, if they stay apart although the
   /// job says that the data are alike.

@@ -51,15 +51,4 @@ double RateSchedule::cosine(RoundId round) const {
   return (1 + std::cos(std::numbers::pi * std::min(way, 1.0))) / 2;
 }
 
-// 1 / sqrt(K) as in Theorem 1. An open run never anneals, and has half the rate instead.
-double local_rate_share(const RateSpec& spec, RoundId round, std::uint64_t rounds) {
-  if (spec.controller != ControllerKind::Guarded) return 1;
-  const auto of_length = [](double length) {
-    constexpr double kFullRateUpTo = 100;  // rounds
-    return std::sqrt(kFullRateUpTo / std::max(length, kFullRateUpTo));
-  };
-  if (spec.horizon == Horizon::Open) return of_length(4 * (static_cast<double>(round.value) + 1));
-  return of_length(static_cast<double>(rounds)) * RateSchedule(spec.horizon, rounds).anneal(round);
-}
-
 }  // namespace signet

@@ -35,10 +35,4 @@ class RateSchedule {
   double rounds_;
 };
 
-/// The share of `training.local_rate` that local steps have in round k = `round` of K = `rounds`,
-/// where the coordinator has feedback. With the controller Guarded it is min(1, 10 / sqrt(K)), and
-/// falls linearly to 0 during the second half of the run; with an open horizon it is
-/// min(1, 5 / sqrt(k + 1)). Other controllers have a schedule of their own, and the share is 1.
-double local_rate_share(const RateSpec& spec, RoundId round, std::uint64_t rounds);
-
 }  // namespace signet

@@ -23,8 +23,8 @@ struct TrainerRound {
   std::uint64_t seed = 0;         ///< differs for each board and round; draw the batch with it
   std::size_t batch = 0;          ///< samples for this gradient, as the job wants them
   std::size_t micro_batches = 1;  ///< parts of the batch; their differences give the step size
-  std::size_t local_steps = 1;    ///< 1: answer with a gradient; more: with the change by so many
-  double local_rate = 0;          ///< rate of these steps
+  std::size_t local_steps = 1;    ///< 1, because the agent takes any local steps itself
+  double local_rate = 0;          ///< of these steps
 };
 
 /// The gradient of a part of the batch, or the change by local steps (before minus after).

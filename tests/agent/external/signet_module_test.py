@@ -73,7 +73,7 @@ class Refusals(unittest.TestCase):
 
             agent = threading.Thread(target=ask)
             agent.start()
-            with self.assertRaisesRegex(signet.SignetError, '"unequal".*remove that key.*"rotated"'):
+            with self.assertRaisesRegex(signet.SignetError, 'local steps.*upgrade the agent.*"rotated"'):
                 signet.Trainer(square, 3, 10, path=folder + "/agent").run(1)
             agent.join()
         self.assertFalse(any(answers))

@@ -50,7 +50,6 @@ TEST_CASE("the summaries of two runs do not give the row that came between them"
           "[agent][session]") {
   for (const std::size_t rows : {10U, 37U, 500U}) {
     double by_difference = 0, by_guessing = 0;
-    int labels_found = 0;
     for (std::uint64_t seed = 0; seed < 200; ++seed) {
       const Dataset grown = table(rows + 1, seed);
       const DataSummary exact = table(rows, seed).summarise(1);
@@ -59,16 +58,11 @@ TEST_CASE("the summaries of two runs do not give the row that came between them"
       const double row{std::get<std::vector<float>>(grown.features()).back()};
       by_difference += std::abs((n + 1) * b.mean[0] - n * a.mean[0] - row);
       by_guessing += std::abs(exact.mean[0] - row);
-      a.class_samples.resize(3);
-      b.class_samples.resize(3);
-      ++a.class_samples[static_cast<std::size_t>(grown.labels().back())];
-      labels_found += a.class_samples == b.class_samples ? 1 : 0;
       // The summary is still good for a normalisation.
       CHECK(std::abs(a.mean[0] - exact.mean[0]) < 3.5 * std::sqrt(exact.variance[0] / n));
       CHECK(std::abs(a.variance[0] / exact.variance[0] - 1) < 2.6 / std::sqrt(n));
     }
     CHECK(by_difference > 0.95 * by_guessing);
-    CHECK(labels_found < 20);
   }
 }
 
@@ -106,7 +100,7 @@ TEST_CASE("a handful of rows gives a magnitude, which counts only without larger
   const DataSummary few = sent_of(table(9).summarise(1)), many = sent_of(table(99).summarise(1));
   CHECK(withheld(few.mean));
   CHECK(withheld(few.variance));
-  CHECK(few.class_samples == std::vector<std::uint32_t>{0});
+  CHECK(many.class_samples.empty());
   CHECK(normalisation_from(*pool(std::vector{few, few})) == Normalisation{{0}, {256}});
   CHECK(normalisation_from(*pool(std::vector{few, many})) == normalisation_from(many));
 }
@@ -126,7 +120,6 @@ TEST_CASE("a board sends no figure that the job does not use", "[agent][session]
   exact.target_mean = exact.target_variance = {3};
   exact.held_out = 20;
   Welcome welcome;
-  welcome.omit_class_samples = true;
   CHECK(sent_of(exact, welcome) == DataSummary{100, {}, {}});
   welcome.omit_moments = true;
   CHECK(withheld(sent_of(table(100).summarise(1), welcome).mean));

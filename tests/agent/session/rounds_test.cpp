@@ -370,7 +370,7 @@ TEST_CASE("a gradient is computed with the last terms that the coordinator has s
                         fixture.other.at(round).digest(), 2000, 3, signs.bytes(),
                         ties.empty() ? ByteView{} : ties.bytes(), false, terms});
   };
-  const VoteTerms terms{0.25F, 0.01F};
+  const VoteTerms terms{.compare = true, .weight_decay = 0.01F};
   update(0, terms);
   CHECK(terms_of_training() == terms);
   fixture.trained();

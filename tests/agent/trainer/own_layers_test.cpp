@@ -62,12 +62,6 @@ TEST_CASE("own layers take their part of a gradient, and the fleet votes on the 
   own.take_gradient(gradient, kLargeLoss);
   own.put(moved);
   CHECK(moved[4] == x[4] - 0.5F * 104 - 0.5F * 156);
-
-  std::vector<float> change(13, 1.0F);
-  own.restore(x);
-  own.take_change(change);
-  own.put(moved);
-  CHECK(moved[9] == x[9] - 1);
 }
 
 TEST_CASE("a local layer behind a wide one learns a regression with the default rate",
@@ -103,6 +97,7 @@ TEST_CASE("a board learns its own last layer while the others stay as they are",
     tanh.kind = LayerKind::Tanh;
     job.model.layers = {dense(7), tanh, dense(test::kSmallClasses, false, true)};
     job.evaluate.holdout = 0.2;
+    if (local_steps > 1) job.feedback = FeedbackKind::Rotated;
     job.training.local_steps = local_steps;
     auto learner = Learner::create(
         job, "ada", test::make_blobs(600, test::kSmallFeatures, test::kSmallClasses, 1));
@@ -118,7 +113,7 @@ TEST_CASE("a board learns its own last layer while the others stay as they are",
     for (std::uint64_t round = 0; round < 200; ++round) {
       const Contribution& c = learner->learn(RoundId{round}, x);
       REQUIRE(c.finite);
-      REQUIRE(c.signs.signs.dimension() == learner->dimension());
+      REQUIRE(c.signs.signs.dimension() == vote_dimension(job, learner->dimension()));
     }
     CHECK(before < 0.7);
     CHECK(accuracy() > 0.9);

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "agent/trainer/batch_gradient.hpp"
 #include "agent/trainer/learner.hpp"
-#include "agent/trainer/local_steps.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/random.hpp"
 #include "core/optim/replica.hpp"
@@ -121,10 +121,11 @@ TEST_CASE("local steps have the same result with any number of threads", "[agent
   Job job = pictures_job();
   job.rate.smoothness = RateSpec{}.smoothness;
   job.training.local_steps = 3;
-  job.training.local_rate = 0.05;
+  job.feedback = FeedbackKind::Rotated;
   for (const std::size_t count : {1U, 2U, 16U}) {
     INFO(count << " threads");
     Learner none = make_learner(job, pictures(), 0), some = make_learner(job, pictures(), count);
+    for (Learner* learner : {&none, &some}) learner->use_terms({.step = 0.01F}, AgentId{1});
     const std::vector<float> x = none.initial_parameters();
     for (RoundId round{0}; round.value < 5; round = round.next()) {
       const Contribution& expected = none.learn(round, x);
@@ -145,14 +146,17 @@ TEST_CASE("a local step follows the gradient of its whole batch", "[agent][train
   auto whole = Workspace::create(job.model), parts = Workspace::create(job.model);
   REQUIRE((whole && parts));
   parts->grow(3, job.model);
-  Sampler same(1, 2, kSamples, kBatch), again(1, 2, kSamples, kBatch);
+  Sampler sampler(1, 2, kSamples, kBatch);
+  const std::span<const std::size_t> drawn = sampler.draw(RoundId{0});
   const std::vector<float> x = whole->network.initial_parameters(1);
-  const double loss = walk({2, 0.1}, RoundId{0}, x, data, normalisation, 0, same, *whole);
-  const double loss_of_parts =
-      walk({2, 0.1, kParts}, RoundId{0}, x, data, normalisation, 0, again, *parts, threads(3));
-  CHECK(loss_of_parts == Approx(loss).epsilon(1e-5));
+  const SideBySide alone, three = threads(3);
+  BatchGradient at_once(data, normalisation, 1, *whole, alone),
+      in_parts(data, normalisation, kParts, *parts, three);
+  const StepGradient a = at_once.compute(drawn, x, 0), b = in_parts.compute(drawn, x, 0);
+  CHECK(b.loss == Approx(a.loss).epsilon(1e-5));
   for (std::size_t i = 0; i < x.size(); ++i)
-    CHECK(parts->change[i] == Approx(whole->change[i]).epsilon(1e-3).margin(1e-6));
+    CHECK(b.scale * double{b.values[i]} ==
+          Approx(a.scale * double{a.values[i]}).epsilon(1e-3).margin(1e-6));
 }
 
 TEST_CASE("threads add micro-batches in the order in which they were drawn", "[agent][trainer]") {
@@ -175,6 +179,10 @@ TEST_CASE("a vote says which file a thread could not read", "[agent][trainer]") 
   Dataset data = pictures();
   REQUIRE(data.move_to_storage(test::storage_in(file, 1)));
   Job job = pictures_job();
+  if (steps > 1) {
+    job.feedback = FeedbackKind::Rotated;
+    job.rate.smoothness = ByDimension{};
+  }
   job.training.local_steps = steps;
   Learner learner = make_learner(job, std::move(data), 3);
   const std::vector<float> x = learner.initial_parameters();

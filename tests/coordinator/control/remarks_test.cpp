@@ -63,20 +63,6 @@ TEST_CASE("a liar is named by its first votes", "[coordinator][control]") {
   CHECK(remark_on(conduct) == "");
 }
 
-TEST_CASE("a board with a class of its own is not accused", "[coordinator][control]") {
-  Member east, north, west;
-  east.name = "east", north.name = "north", west.name = "west";
-  east.data.classes = {"leak", "ok"};
-  north.data.classes = west.data.classes = {"ok", "worn"};
-  east.data.class_samples = north.data.class_samples = west.data.class_samples = {50, 50};
-  CHECK_FALSE(has_own_class(west, {&east, &north, &west}));
-  Conduct conduct = good();
-  conduct.opinion = {true, 0.71, kAgainstStanding, 0.9};
-  conduct.has_own_class = has_own_class(east, {&east, &north, &west});
-  CHECK(remark_on(conduct) ==
-        "its first votes differed, probably because it has a class that most boards lack");
-}
-
 TEST_CASE("signs are called coins where they agree neither with others nor with each other",
           "[coordinator][control]") {
   Conduct conduct = good();

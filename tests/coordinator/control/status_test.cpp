@@ -183,7 +183,7 @@ TEST_CASE("the worst board is that of the same evaluation as the mean", "[coordi
 
 TEST_CASE("the status shows how much the agents' losses differ, once this is known",
           "[coordinator][control]") {
-  for (const Distribution distribution : {Distribution::Equal, Distribution::Unequal}) {
+  for (const Distribution distribution : {Distribution::Equal, Distribution::Auto}) {
     Job job = patient_job();
     job.distribution = distribution;
     RoundFixture fixture = voting_fixture(job);
@@ -194,7 +194,7 @@ TEST_CASE("the status shows how much the agents' losses differ, once this is kno
       const SignVector signs = test::random_signs(test::kRoundDimension, fixture.open().value);
       for (const auto& [name, loss] : losses) {
         Vote vote = fixture.vote_of(signs);
-        vote.samples = static_cast<std::uint32_t>(10 * vote_plan(job).local_steps);
+        vote.samples = 10;
         vote.loss = loss + static_cast<float>(0.05 * rng.normal());
         fixture.tell(RoundFixture::peer_of(name), vote);
       }

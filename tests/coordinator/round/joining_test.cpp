@@ -441,18 +441,6 @@ TEST_CASE("a run does not begin with a hello that was made for an earlier one",
   CHECK(fixture.last<Heartbeat>("peer")->activity == Activity::Loading);  // asks for another
 }
 
-TEST_CASE("only a run that has to find its distribution asks for class counts",
-          "[coordinator][round]") {
-  for (const auto distribution : {Distribution::Equal, Distribution::Unequal, Distribution::Auto}) {
-    Job job = test::round_job();
-    job.distribution = distribution;
-    test::RoundFixture fixture(job);
-    fixture.join("ada");
-    CHECK(fixture.last_to<Welcome>("ada")->omit_class_samples ==
-          (distribution != Distribution::Auto));
-  }
-}
-
 TEST_CASE("a board that is restarted again and again is one board", "[coordinator][round]") {
   RoundFixture fixture(test::round_job(2));
   const Duration beat = fixture.job().round.heartbeat;

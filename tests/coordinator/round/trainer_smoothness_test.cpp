@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "coordinator/round/admission/agents_job.hpp"
+#include "core/job/vote_method.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet::trainer_smoothness_test {
@@ -69,15 +70,14 @@ Approx unmeasured_rate(double density) {
 TEST_CASE("an external job measures its smoothness, unless a key or a saved run says otherwise",
           "[coordinator][round]") {
   const Job job = external_job(), older = external_job("rate.smoothness = 'dimension'");
-  CHECK(probes_trainers(job));
-  CHECK(chooses_rule(job));
+  CHECK(vote_method(job).probes());
+  CHECK(vote_method(job).rule == RuleKind::MajorityThenCarry);
   CHECK(parsed(canonical_text(job)) == job);
   CHECK(text_for_agents(job) == text_for_agents(older));
   CHECK(continued(job, parsed(canonical_text(older))) == older);
-  for (const char* key :
-       {"rate.smoothness = 'dimension'", "rate.smoothness = 5", "rate.controller = 'paper'",
-        "training.local_steps = 4", "data.distribution = 'unequal'"})
-    CHECK_FALSE(probes_trainers(external_job(key)));
+  for (const char* key : {"rate.smoothness = 'dimension'", "rate.smoothness = 5",
+                          "rate.controller = 'paper'", "vote.feedback = 'rotated'"})
+    CHECK_FALSE(vote_method(external_job(key)).probes());
 }
 
 TEST_CASE("a measured curvature replaces the density at once", "[coordinator][round]") {

@@ -203,8 +203,6 @@ TEST_CASE("the sample is shipped as jobs/sample.toml and has the defaults for ne
   defaults.model = job.model;
   defaults.distribution = Distribution::Auto;
   CHECK(job == defaults);
-  // Otherwise boards would send the counts of their classes.
-  CHECK(job.distribution_follows);
 }
 
 TEST_CASE("the sample has every key, and the research keys last under their heading",

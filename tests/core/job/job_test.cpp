@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/job/vote_method.hpp"
 #include "tests/core/config/source_tree.hpp"
 #include "tests/core/job/some_jobs.hpp"
 #include "tests/support/catch.hpp"
@@ -83,7 +84,7 @@ TEST_CASE("a minimal job has all defaults", "[core][job]") {
   CHECK(job->data.classes == 2);
   CHECK(job->normalise == Normalise::All);
   CHECK(job->training == TrainingSpec{});
-  CHECK(vote_plan(*job) == VotePlan{1, 0.02, 0, 0});
+  CHECK(vote_method(*job).local_steps == 1);
   CHECK(job->distribution == Distribution::Auto);
   CHECK(job->tie == TieRule::Random);
   CHECK(job->rate == RateSpec{});
@@ -93,89 +94,17 @@ TEST_CASE("a minimal job has all defaults", "[core][job]") {
   CHECK(job->evaluate == EvaluateSpec{});
 }
 
-TEST_CASE(
-    "unequal data imply local steps, noise and the coordinator's feedback, unless the job sets "
-    "them",
-    "[core][job]") {
-  const std::string unequal = test::smallest_job() + "data.distribution = \"unequal\"\n";
-  const auto job = parse_job(unequal, "x.toml");
-  REQUIRE(job);
-  CHECK(vote_plan(*job) == VotePlan{10, 0.05, 2, 0});
-  CHECK(vote_feedback(*job) == FeedbackKind::Remainder);
-  const auto partly =
-      parse_job(unequal + "training.noise = 0\ntraining.local_steps = 4\n", "x.toml");
-  REQUIRE(partly);
-  CHECK(vote_plan(*partly) == VotePlan{4, 0.05, 0, 0});
-  CHECK(vote_plan(Job{}) == VotePlan{});
-  CHECK(vote_feedback(Job{}) == FeedbackKind::None);
-  const auto without = parse_job(unequal + "vote.feedback = \"none\"\n", "x.toml");
-  REQUIRE(without);
-  CHECK(vote_plan(*without) == VotePlan{10, 0.02, 2, 0.5});
-  const auto of_agents = parse_job(unequal + "training.error_feedback = 0.25\n", "x.toml");
-  REQUIRE(of_agents);
-  CHECK(vote_feedback(*of_agents) == FeedbackKind::None);
-}
-
-TEST_CASE("a run of signet 0.1.0 with unequal data keeps the feedback of its agents",
+TEST_CASE("the job for agents has the number of local steps, so that versions cannot differ",
           "[core][job]") {
-  const std::string file = test::smallest_job() + "data.distribution = \"unequal\"\n";
-  const auto saved = parse_job(file + "training.error_feedback = 0.5\n", "saved job");
-  const auto job = parse_job(file, "x.toml");
-  REQUIRE(saved);
+  const auto job = parse_job(test::smallest_job() + "vote.feedback = 'rotated'\n", "x.toml");
   REQUIRE(job);
-  CHECK(canonical_text(*saved).find("vote.feedback") == std::string::npos);
-  CHECK(changed_keys(*saved, *job).size() == 3);
-  const Job both = continued(*job, *saved);
-  CHECK(changed_keys(*saved, both).empty());
-  CHECK(vote_feedback(both) == FeedbackKind::None);
-  CHECK(vote_plan(both).error_feedback == 0.5);
-  // A newer run keeps that of the coordinator.
-  CHECK(vote_feedback(continued(*job, *parse_job(canonical_text(*job), "saved job"))) ==
-        FeedbackKind::Remainder);
+  CHECK(canonical_text_for_run(*job).find("training.local_steps = 10\n") != std::string::npos);
 }
 
-TEST_CASE("a saved run keeps its local rate unless the job file gives one", "[core][job]") {
-  const std::string file = test::smallest_job() + "data.distribution = \"unequal\"\n";
-  const auto saved = parse_job(file + "training.local_rate = 0.02\n", "saved job");
-  const auto silent = parse_job(file, "x.toml");
-  const auto other = parse_job(file + "training.local_rate = 0.05\n", "x.toml");
-  REQUIRE((saved && silent && other));
-  CHECK(vote_plan(continued(*silent, *saved)).local_rate == 0.02);
-  CHECK(changed_keys(*saved, continued(*silent, *saved)).empty());
-  CHECK(changed_keys(*saved, continued(*other, *saved)).size() == 1);
-}
-
-TEST_CASE("the job for agents contains all settings of votes, so that versions cannot differ",
-          "[core][job]") {
-  const auto job = parse_job(test::smallest_job() + "data.distribution = \"unequal\"\n", "x.toml");
-  REQUIRE(job);
-  const std::string text = canonical_text(*job);
-  for (const char* line : {"training.local_steps = 10\n", "training.local_rate = 0.05\n",
-                           "training.noise = 2\n", "training.error_feedback = 0\n"}) {
-    INFO(line << "in\n" << text);
-    CHECK(text.find(line) != std::string::npos);
-  }
-}
-
-TEST_CASE("with data.distribution = \"auto\", the settings of votes follow from what is found",
-          "[core][job]") {
-  const std::string file =
-      test::smallest_job() + "data.distribution = \"auto\"\ntraining.noise = 1\n";
-  const auto job = parse_job(file, "x.toml");
-  REQUIRE(job);
-  CHECK(vote_plan(*job) == VotePlan{1, 0.02, 1, 0});
-  const auto saved = parse_job(canonical_text(*job), "saved job");
-  REQUIRE(saved);
-  CHECK(*saved == *job);
-  const Job unequal = decided(*saved, Distribution::Unequal);
-  CHECK(vote_plan(unequal) == VotePlan{10, 0.05, 1, 0});
-  CHECK(vote_feedback(unequal) == FeedbackKind::Remainder);
-  CHECK(vote_plan(decided(*saved, Distribution::Equal)) == vote_plan(*job));
-  // The run goes on with what was found, whatever the file says of "auto".
-  const auto kept = parse_job(canonical_text(unequal), "saved job");
-  REQUIRE(kept);
-  CHECK(changed_keys(*kept, continued(*job, *kept)).empty());
-  CHECK(continued(*job, *saved).distribution == Distribution::Auto);
+TEST_CASE("a change of data.distribution shows as that key alone", "[core][job]") {
+  const Job equal = *parse_job(test::smallest_job() + "data.distribution = 'equal'\n", "x.toml");
+  CHECK(changed_keys(*parse_job(test::smallest_job(), "x.toml"), equal) ==
+        std::vector<std::string>{"data.distribution"});
 }
 
 TEST_CASE("a job without data.distribution is auto, unless a key belongs to another rule",
@@ -183,11 +112,13 @@ TEST_CASE("a job without data.distribution is auto, unless a key belongs to anot
   const auto with = [](const std::string& lines) {
     return *parse_job(test::smallest_job() + lines, "x.toml");
   };
+  const auto chooses_rule = [](const Job& job) {
+    return vote_method(job).rule == RuleKind::MajorityThenCarry;
+  };
   CHECK(chooses_rule(with("")));
   CHECK(chooses_rule(*parse_job(canonical_text(with("training.weight_decay = 0")), "saved")));
   for (const char* line :
-       {"training.local_steps = 2", "training.noise = 0", "training.error_feedback = 0.5",
-        "training.zero = 'abstain'", "vote.tie = 'hold'", "vote.weights = 'mismatch'",
+       {"training.zero = 'abstain'", "vote.tie = 'hold'", "vote.weights = 'mismatch'",
         "vote.feedback = 'none'", "rate.controller = 'paper'", "rate.smoothness = 'secant'"}) {
     INFO(line);
     CHECK(with(line).distribution == Distribution::Equal);
@@ -206,18 +137,6 @@ TEST_CASE("votes with a carry are refused with learned weights or abstentions", 
             .message.ends_with("use \"equal\""));
   CHECK(job_test::error_after_smallest(carry + "training.zero = 'abstain'")
             .message.ends_with("use \"random\""));
-}
-
-TEST_CASE("equation (1) alone is refused where agents do not vote on gradients", "[core][job]") {
-  check_contradiction(
-      "data.distribution = \"unequal\"\nrate.controller = \"paper\"\n",
-      "jobs/x.toml:6: rate.controller: is \"paper\", which works only with one local step per "
-      "round, but agents may take several: use \"guarded\", or set training.local_steps = 1");
-  // The data may turn out to be unequal.
-  const std::string automatic =
-      test::smallest_job() + "data.distribution = \"auto\"\nrate.controller = \"paper\"\n";
-  CHECK_FALSE(parse_job(automatic, "x.toml"));
-  CHECK(parse_job(automatic + "training.local_steps = 1\n", "x.toml"));
 }
 
 TEST_CASE("the outputs of the model follow from its loss and the data", "[core][job]") {
@@ -251,8 +170,8 @@ TEST_CASE("every key of a job reaches its field", "[core][job]") {
   CHECK(job->model.input == std::vector<std::size_t>{2, 12, 10});
   CHECK(job->start == "models/last month.safetensors");
   CHECK(job->training ==
-        TrainingSpec{100, 5, 0.1, ZeroRule::Abstain, 3, 0.30000000000000004, 1.5, 0.25, false, {}});
-  CHECK(job->distribution == Distribution::Unequal);
+        TrainingSpec{100, 5, 0.1, ZeroRule::Abstain, 1, 0.30000000000000004, false, {}});
+  CHECK(job->distribution == Distribution::Equal);
   CHECK(job->tie == TieRule::Previous);
   CHECK(job->rate == RateSpec{ControllerKind::InverseSqrt, 0.30000000000000004, 1234.5,
                               Statistic::Cross, Horizon::Open});
@@ -377,10 +296,6 @@ TEST_CASE("an empty job file is refused with all required keys", "[core][job]") 
 
 TEST_CASE("a smoothness by secant is for rates that divide by it", "[core][job]") {
   const std::string secant = "[rate]\nsmoothness = \"secant\"\n";
-  CHECK(error_after_smallest(secant + "[training]\nlocal_steps = 10\n").message ==
-        "jobs/x.toml:6: rate.smoothness: is \"secant\", which works only with one local step per "
-        "round, but agents may take several: leave rate.smoothness out, or set "
-        "training.local_steps = 1");
   CHECK(error_after_smallest(secant + "controller = \"fixed\"\nvalue = 0.1\n").message ==
         "jobs/x.toml:6: rate.smoothness: is \"secant\", which has no effect here: only "
         "rate.controller "

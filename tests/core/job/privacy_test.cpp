@@ -29,7 +29,7 @@ TEST_CASE("the ranges of a private job give its columns, sizes and normalisation
   REQUIRE(error_of(job).empty());
   CHECK_FALSE(has_open_sizes(*job));
   CHECK(job->model.input == std::vector<std::size_t>{4});
-  CHECK(vote_feedback(*job) == FeedbackKind::Carry);
+  CHECK(job->feedback == FeedbackKind::Carry);
   CHECK(job->data.outliers == OutlierRule::Keep);
   const Normalisation scales = private_normalisation(*job);
   CHECK(scales.columns == std::vector<std::string>{"co2", "heat", "wind=N", "wind=S"});
@@ -64,8 +64,7 @@ TEST_CASE("a private job refuses what its guarantee would not cover", "[job]") {
   for (const std::string line :
        {"evaluate.holdout = 0.1", "data.window = { rows = 4, step = 3 }",
         "data.interval = \"5min\"", "data.categories = [\"wind\"]", "data.normalise = \"board\"",
-        "data.outliers = \"replace\"", "data.distribution = \"unequal\"",
-        "training.balance_classes = \"yes\"", "training.local_steps = 2",
+        "data.outliers = \"replace\"", "training.balance_classes = \"yes\"",
         "training.weight_decay = 0.1", "vote.feedback = \"none\"", "rate.smoothness = \"secant\"",
         "rate.controller = \"paper\"", "rate.horizon = \"open\"", "stop.rounds = 10000001"})
     refused("csv", table + line + "\n", line.substr(0, line.find(' ')));

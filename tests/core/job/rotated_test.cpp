@@ -1,6 +1,7 @@
 #include "core/job/job.hpp"
 #include "core/job/result_stops.hpp"
 #include "core/job/short_run.hpp"
+#include "core/job/vote_method.hpp"
 #include "tests/support/catch.hpp"
 
 namespace signet::rotated_job_test {
@@ -23,21 +24,22 @@ TEST_CASE("rotated votes imply ten local steps, whatever the distribution", "[jo
       INFO(start << line);
       const auto job = parse_job(start + line, "job");
       REQUIRE(job);
-      CHECK(vote_plan(*job) == VotePlan{.local_steps = 10});
+      CHECK(vote_method(*job).local_steps == 10);
       CHECK(job->distribution != Distribution::Auto);
       const auto saved = parse_job(canonical_text(*job), "saved");
       REQUIRE(saved);
       CHECK(*saved == *job);
-      CHECK(rotates_votes(*parse_job(canonical_text_for_run(*job), "sent")));
+      CHECK(vote_method(*parse_job(canonical_text_for_run(*job), "sent")).rule ==
+            RuleKind::Rotated);
     }
 }
 
 TEST_CASE("a single local step of rotated votes brings no default of votes on gradients", "[job]") {
   const std::string one = "training.local_steps = 1\nstop.rounds = 20\n";
   const Job whitened = *parse_job(kBuiltIn + one + "data.normalise = 'whiten'", "job");
-  CHECK(vote_plan(whitened).local_steps == 1);
+  CHECK(vote_method(whitened).local_steps == 1);
   CHECK(with_short_run_defaults(whitened, 21) == whitened);
-  CHECK_FALSE(probes_trainers(*parse_job(kExternal + one, "job")));
+  CHECK_FALSE(vote_method(*parse_job(kExternal + one, "job")).probes());
 }
 
 TEST_CASE("rotated votes refuse the settings that they cannot serve, with the reason", "[job]") {
@@ -51,8 +53,6 @@ TEST_CASE("rotated votes refuse the settings that they cannot serve, with the re
             "the rate of that rule follows from the mismatches between the votes"},
            {"training.local_rate = 0.02",
             "the length of the local steps follows from the learning rate"},
-           {"training.noise = 2", "the rotation takes the place of noise"},
-           {"training.error_feedback = 0.5", "that rule has its own error feedback"},
            {"training.zero = 'abstain'", "a rotated sign belongs to no single parameter"},
            {"vote.tie = 'hold'", "a rotated sign belongs to no single parameter"},
            {"vote.weights = 'mismatch'",

@@ -43,7 +43,7 @@ TEST_CASE("a short whitened run gets less momentum and a higher rate", "[core][j
 TEST_CASE("other runs keep the usual momentum and rate", "[core][job]") {
   for (const Job& job :
        {whitened(200), whitened(60, "model.start = \"m.safetensors\""),
-        whitened(60, "data.distribution = \"unequal\""), whitened(60, "rate.horizon = \"open\""),
+        whitened(60, "vote.feedback = \"rotated\""), whitened(60, "rate.horizon = \"open\""),
         whitened(60, "rate.controller = \"paper\""),
         parsed(test::smallest_job() + "stop.rounds = 60")}) {
     CHECK(begun(job) == job);

@@ -22,7 +22,7 @@ classes = 3
 label = "species"
 ignore = ["time", "a \"b\" \\ c"]
 normalise = "feature"
-distribution = "unequal"
+distribution = "equal"
 [model]
 input = [2, 12, 10]
 layers = [
@@ -41,10 +41,7 @@ batch = 100
 micro_batches = 5
 momentum = 0.1
 zero = "abstain"
-local_steps = 3
 local_rate = 0.30000000000000004
-noise = 1.5
-error_feedback = 0.25
 [vote]
 tie = "previous"
 [rate]

@@ -194,29 +194,6 @@ TEST_CASE("pack_momentum of every table is two products, one sum and the sign of
   CHECK(fused_would_differ > 1000);
 }
 
-TEST_CASE("pack_error_feedback of every table keeps the remainder of the signs",
-          "[core][kernels][slow]") {
-  Guarded error_memory(kFloatsMax * 4), gradient_memory(kFloatsMax * 4);
-  Planes planes;
-  for_each_table_and_count([&](const Kernels& table, std::size_t count, Place where) {
-    const auto before = mixed_floats(count, 3 * count), gradient = mixed_floats(count, count + 7);
-    const float scale = count % 2 == 0 ? 0.01F : 1e-41F;
-    std::vector<float> sums(count), expected(count);
-    for (std::size_t i = 0; i < count; ++i) {
-      sums[i] = expected[i] = before[i] + gradient[i];
-      if (sums[i] > 0) expected[i] = sums[i] - scale;
-      if (sums[i] < 0) expected[i] = sums[i] + scale;
-    }
-    float* error = put(error_memory, before, where);
-    const float* g = put(gradient_memory, gradient, where);
-    planes.place(count, where);
-    const bool any =
-        table.pack_error_feedback(error, g, scale, count, planes.positive, planes.zero);
-    CHECK(same_floats({error, count}, expected));
-    CHECK(planes.holds_signs_of(sums, any));
-  });
-}
-
 TEST_CASE("apply_signs and apply_and_digest subtract once, and leave a tie's bits alone",
           "[core][kernels]") {
   Guarded memory(kFloatsMax * 4), sign_memory(kFloatsMax / 8 + 64), tie_memory(kFloatsMax / 8 + 64);

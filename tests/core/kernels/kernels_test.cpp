@@ -69,29 +69,6 @@ void (*const kMistakes[])(Kernels&) = {
       };
     },
     [](Kernels& k) {
-      k.remember = [](const Counters& counters, const VoteRows& votes, const std::uint64_t* start,
-                      std::uint64_t addend, std::uint64_t total, const Remainders& before,
-                      const VoteUnits& units, Word* after, const Outcome& outcome) {
-        right().remember(counters, votes, start, addend, total, before, units, after, outcome);
-        flip(after, counters.dimension / 512 * 64);
-      };
-    },
-    [](Kernels& k) {
-      k.foresee_due = [](const Counters& counters, const VoteRows& votes,
-                         const std::uint64_t* start, std::uint64_t addend, std::uint64_t total,
-                         const Remainders& before, unsigned up, const ForeseenDue& foreseen) {
-        right().foresee_due(counters, votes, start, addend, total, before, up, foreseen);
-        flip(foreseen.due, 512);  // plane 1 of coordinate 0
-      };
-    },
-    [](Kernels& k) {
-      k.conclude_due = [](const ForeseenDue& foreseen, const std::byte* last, std::size_t dimension,
-                          std::uint64_t total, const Outcome& outcome) {
-        right().conclude_due(foreseen, last, dimension, total, outcome);
-        flip(foreseen.due, (kDuePlanes - 1) * 512);  // the last vote
-      };
-    },
-    [](Kernels& k) {
       k.pack_signs = [](const float* x, std::size_t count, Word* positive, Word* zero) {
         const bool any = right().pack_signs(x, count, positive, zero);
         flip(zero, count - 1);
@@ -112,12 +89,6 @@ void (*const kMistakes[])(Kernels&) = {
       k.pack_momentum = [](float* momentum, const float* gradient, float beta, std::size_t count,
                            Word* positive, Word* zero) {
         return right().pack_momentum(momentum, gradient, 1.0F - beta, count, positive, zero);
-      };
-    },
-    [](Kernels& k) {
-      k.pack_error_feedback = [](float* error, const float* gradient, float, std::size_t count,
-                                 Word* positive, Word* zero) {
-        return right().pack_error_feedback(error, gradient, 0.0F, count, positive, zero);
       };
     },
     [](Kernels& k) {

@@ -215,40 +215,24 @@ TEST_CASE("guarded is the geometric mean of equation (1) and of a step that fits
   CHECK(guarded->rate(statistics(kRounds / 2 - 1, 8)) == Approx(0.004));
 }
 
-TEST_CASE("guarded gives votes on changes a half cosine that fits x_0", "[core][optim]") {
-  RunFacts facts;
-  facts.parameter_rms = 0.05;
-  facts.votes = VotesOn::Changes;
-  auto guarded = RateController::create(spec(ControllerKind::Guarded), kDimension, 70, facts);
-  for (std::uint64_t k = 0; k < 70; ++k) {
-    const double way = (static_cast<double>(k) + 0.5) / 70;
-    const double expected =
-        0.7 * 0.05 / std::sqrt(70.0) * (1 + std::cos(3.14159265358979 * way)) / 2;
-    CHECK(guarded->rate(statistics(k, 1e6)) == Approx(expected));
-  }
-}
-
 TEST_CASE("guarded with an open end falls with the root of the rounds and never to 0",
           "[core][optim]") {
   auto open = spec(ControllerKind::Guarded);
   open.horizon = Horizon::Open;
   RunFacts facts;
   facts.parameter_rms = 0.05;
-  for (const VotesOn votes : {VotesOn::Gradients, VotesOn::Changes}) {
-    facts.votes = votes;
-    // What K is makes no difference.
-    auto guarded = RateController::create(open, kDimension, 7, facts);
-    auto other = RateController::create(open, kDimension, 1'000'000, facts);
-    double early = 0, late = 0;
-    for (std::uint64_t k = 0; k < 20'000; ++k) {
-      const double rate = double{guarded->rate(statistics(k, 1))};
-      REQUIRE(rate > 0);
-      REQUIRE(rate == double{other->rate(statistics(k, 1))});
-      if (k == 150) early = rate;
-      late = rate;
-    }
-    CHECK(late < early / (votes == VotesOn::Changes ? 8 : 2.5));
+  // What K is makes no difference.
+  auto guarded = RateController::create(open, kDimension, 7, facts);
+  auto other = RateController::create(open, kDimension, 1'000'000, facts);
+  double early = 0, late = 0;
+  for (std::uint64_t k = 0; k < 20'000; ++k) {
+    const double rate = double{guarded->rate(statistics(k, 1))};
+    REQUIRE(rate > 0);
+    REQUIRE(rate == double{other->rate(statistics(k, 1))});
+    if (k == 150) early = rate;
+    late = rate;
   }
+  CHECK(late < early / 2.5);
 }
 
 TEST_CASE("cosine falls from its value to 0 over the rounds", "[core][optim]") {
@@ -298,72 +282,6 @@ TEST_CASE("a saved state of another size is refused", "[core][optim]") {
     REQUIRE_FALSE(restored);
     CHECK(restored.error().kind == ErrorKind::Corrupt);
   }
-}
-
-TEST_CASE("with feedback, votes on changes move parameters in proportion to the changes",
-          "[core][optim]") {
-  RunFacts facts{.parameter_rms = 0.5, .votes = VotesOn::ChangesWithFeedback};
-  auto guarded = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds, facts);
-  RoundStatistics round = statistics(3, 7);
-  round.change_mean = 0.001;
-  round.change_rms = 0.002;
-  CHECK(guarded->rate(round) == Approx(0.008));
-  facts.votes = VotesOn::Changes;
-  auto without = RateController::create(spec(ControllerKind::Guarded), kDimension, kRounds, facts);
-  CHECK(without->rate(round) != Approx(0.008));
-}
-
-TEST_CASE("the step of changes is limited by the first parameters, also after a restart",
-          "[core][optim]") {
-  const auto with_rms = [](double rms) {
-    return RateController::create(spec(ControllerKind::Guarded), 10000, 400,
-                                  {.parameter_rms = rms, .votes = VotesOn::ChangesWithFeedback});
-  };
-  RoundStatistics round = statistics(3, 7);
-  round.change_rms = 1e30;
-  CHECK(with_rms(0.5)->rate(round) == Approx(0.05));
-  CHECK(with_rms(0)->rate(round) == Approx(0.001));
-  const auto restarted = with_rms(2);
-  REQUIRE(restarted->restore({}));
-  CHECK(restarted->rate(round) == Approx(0.2));
-  REQUIRE(restarted->restore(with_rms(0.5)->state()));
-  CHECK_FALSE(restarted->restore(Bytes(7, std::byte{1})));
-  CHECK_FALSE(restarted->restore(Bytes(8, std::byte{0xff})));
-  CHECK(restarted->rate(round) == Approx(0.05));
-  round.round = RoundId{399};
-  CHECK(restarted->rate(round) == Approx(0.05 / 400));
-}
-
-TEST_CASE("a part of the fleet takes its share of the step, but a quarter at least",
-          "[core][optim]") {
-  auto guarded = RateController::create(
-      spec(ControllerKind::Guarded), kDimension, kRounds,
-      {.parameter_rms = 0.5, .votes = VotesOn::ChangesWithFeedback, .agents = 20});
-  const auto rate_with = [&](std::size_t voters) {
-    RoundStatistics round = statistics(3, 7);
-    round.change_rms = 0.002;
-    round.voters = voters;
-    return guarded->rate(round);
-  };
-  CHECK(rate_with(30) == Approx(0.008));
-  CHECK(rate_with(20) == Approx(0.008));
-  CHECK(rate_with(10) == Approx(0.004));
-  CHECK(rate_with(1) == Approx(0.002));
-}
-
-TEST_CASE("the rate of local steps is lower in long runs, and falls in their second half",
-          "[core][optim]") {
-  RateSpec rate = spec(ControllerKind::Guarded);
-  CHECK(local_rate_share(rate, RoundId{0}, 1) == 1);
-  CHECK(local_rate_share(rate, RoundId{34}, 70) == 1);
-  CHECK(local_rate_share(rate, RoundId{52}, 70) == Approx(0.5));
-  CHECK(local_rate_share(rate, RoundId{0}, 400) == Approx(0.5));
-  CHECK(local_rate_share(rate, RoundId{399}, 400) == Approx(0.5 / 400));
-  CHECK(local_rate_share(rate, RoundId{2000}, 400) == 0);  // a run that was made shorter
-  rate.horizon = Horizon::Open;
-  CHECK(local_rate_share(rate, RoundId{24}, 70) == 1);
-  CHECK(local_rate_share(rate, RoundId{399}, 70) == Approx(0.25));
-  CHECK(local_rate_share(spec(ControllerKind::Fixed), RoundId{399}, 400) == 1);
 }
 
 TEST_CASE("with noised votes, the rate follows the signs that the noise leaves right",

@@ -50,7 +50,7 @@ RoundStatistics draw_round(const Course& course, std::uint64_t call, Rng& rng) {
   s.cross = at_times_not_positive(around(course.sum * decay));
   s.loss = at_times_not_positive(around(course.loss * decay));
   s.voters = static_cast<std::size_t>(1 + rng.below(kAgents + 2));
-  s.change_rms = around(course.rms * decay / 20);
+  rng.uniform();  // the records were made with one more draw
   s.density = call % 3 == 0 ? around(0.3) : 1;
   s.carried = call >= course.carry_from;
   s.switching = !s.carried && call + 6 >= course.carry_from;
@@ -117,10 +117,8 @@ Answers answers_of(const Record& record) {
         for (const Course& course : kCourses) {
           const RateSpec spec{record.controller, 0.01, smoothness, statistic, horizon};
           const auto create = [&](double rms) {
-            const RunFacts facts{.parameter_rms = rms,
-                                 .votes = record.votes,
-                                 .start = record.start,
-                                 .agents = kAgents};
+            const RunFacts facts{
+                .parameter_rms = rms, .votes = record.votes, .start = record.start};
             return RateController::create(spec, kDimension, course.rounds, facts);
           };
           add_course(create, course, rng, answers);

@@ -80,7 +80,7 @@ TEST_CASE("the rate of rotated votes follows its formula", "[rules]") {
   constexpr VotesOn kRotated = VotesOn::RotatedChanges;
   for (auto [facts, size, factor] : {Case{{0.5, kRotated}, 0.5, 1}, Case{{0.01, kRotated}, 0.14, 1},
                                      Case{{0.5, kRotated, StartKind::Given}, 0.5, 0.1},
-                                     Case{{0.5, kRotated, StartKind::Given, 1, true}, 0.5, 0.1}}) {
+                                     Case{{0.5, kRotated, StartKind::Given, true}, 0.5, 0.1}}) {
     auto rate = RateController::create({}, 10'000, kRounds, facts);
     Rng rng(1);
     double highest = 0;

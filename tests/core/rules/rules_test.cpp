@@ -23,9 +23,10 @@ Job job_of(const std::string& lines) {
 }
 
 std::vector<std::string> all_rules() {
-  std::vector<std::string> all = test::rule_combinations();
+  std::vector<std::string> all = test::rule_examples();
   // Rotated votes need the shapes of a model with kDimension parameters.
-  std::erase(all, kRotatedRule.example);
+  std::erase_if(
+      all, [](const std::string& lines) { return vote_rule_type(*test::job_with(lines)).rotates; });
   for (const char* line :
        {"", "data.distribution = 'equal'", "vote.feedback = 'carry'", "vote.feedback = 'rotated'"})
     all.push_back(kExternal + line);
@@ -60,7 +61,6 @@ struct Election {
     agent.vote.round = round;
     agent.vote.local = static_cast<float>(encoded.local);
     agent.vote.cross = static_cast<float>(encoded.cross);
-    agent.vote.remembers = true;
     agent.vote.overflows = encoded.overflows;
     agent.vote.pattern = encoded.pattern;
   }
@@ -87,12 +87,12 @@ struct Election {
 };
 
 TEST_CASE("the example of each rule selects it", "[rules]") {
-  for (const VoteRuleType* type : vote_rule_types()) {
-    INFO(type->name);
-    const auto job = test::job_with(std::string(type->example));
+  for (const VoteRuleType& type : vote_rule_types()) {
+    INFO(type.example);
+    const auto job = test::job_with(std::string(type.example));
     REQUIRE(job);
-    CHECK(type->used_by(*job));
-    CHECK(type->used_by(*parse_job(canonical_text(*job), "saved")));
+    CHECK(vote_method(*job).rule == type.kind);
+    CHECK(vote_method(*parse_job(canonical_text(*job), "saved")).rule == type.kind);
   }
 }
 
@@ -119,7 +119,7 @@ TEST_CASE("each rule follows its definition, which finds a single wrong sign", "
       const auto again = check->clone();
       CHECK(to_bytes(check->check(closed, state)) == kRateState);
       REQUIRE(faults.empty());
-      if (!step && rotates_votes(election.job)) continue;  // such a round has no result
+      if (!step && vote_rule_type(election.job).rotates) continue;  // such a round has no result
       const std::vector<int> sums = closed.sums();
       const auto i = static_cast<std::size_t>(std::ranges::max_element(sums) - sums.begin());
       outcome.signs.set(i, !outcome.signs.positive(i));
@@ -137,7 +137,6 @@ TEST_CASE("no rule depends on restarts or on the order of arrival", "[rules]") {
     for (std::size_t round = 0; round < 30; ++round) {
       const RoundOutcome a = steady.play(round), b = restarted.play(round, true, round);
       REQUIRE(a.majority.signs == b.majority.signs);
-      CHECK(a.statistics.change_rms == b.statistics.change_rms);
       const Bytes state = restarted.state();
       restarted.rule = make_vote_rule(restarted.job, kDimension, kTensors);
       CHECK(to_bytes(*restarted.rule->restore(state)) == kRateState);
@@ -168,14 +167,12 @@ TEST_CASE("only external models with matrices and the usual votes are orthogonal
   CHECK_FALSE(job_of("").orthogonal);
   CHECK_FALSE(job_of(kExternal + "vote.outcome = 'plain'").orthogonal);
   const std::string asked = kExternal + "vote.outcome = 'orthogonal'\n";
-  for (const char* line :
-       {"training.local_steps = 2", "data.distribution = 'unequal'", "vote.weights = 'mismatch'",
-        "rate.controller = 'paper'", "vote.tie = 'hold'", "training.zero = 'abstain'"}) {
+  for (const char* line : {"vote.weights = 'mismatch'", "rate.controller = 'paper'",
+                           "vote.tie = 'hold'", "training.zero = 'abstain'"}) {
     CHECK_FALSE(job_of(kExternal + line).orthogonal);
     CHECK(parse_job(asked + line, "job").error().message.find("needs an external model without") !=
           std::string::npos);
   }
-  CHECK_FALSE(decided(job_of(kExternal), Distribution::Unequal).orthogonal);
   const auto flat = std::make_shared<const ExternalTensors>();
   CHECK_FALSE(with_outcome_for(job_of(kExternal), flat)->orthogonal);
   CHECK(with_outcome_for(job_of(asked), flat)

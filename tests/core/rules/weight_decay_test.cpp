@@ -45,11 +45,5 @@ TEST_CASE("weight decay adds the voted parameters, by the job or else by the ter
   CHECK(decayed("training.weight_decay = 0.25", terms) == std::vector<float>{3.5, 8.5});
 }
 
-TEST_CASE("a change by local steps has the weight decay of all its steps", "[rules]") {
-  const std::string job = "training.weight_decay = 0.25\ntraining.local_steps = 8\n";
-  CHECK(decayed(job + "training.local_rate = 0.5", {}) == std::vector<float>{11, 31});
-  CHECK(decayed(job, {0, 0.25F}) == std::vector<float>{6, 16});
-}
-
 }  // namespace weight_decay_test
 }  // namespace signet

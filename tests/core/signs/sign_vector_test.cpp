@@ -130,30 +130,6 @@ TEST_CASE("pack_momentum averages and then packs the averages", "[core][signs]")
   }
 }
 
-TEST_CASE("with error feedback the signs sent and the error left add up to the gradients",
-          "[core][signs]") {
-  // Quarters, so that every sum is exact; the signs are worth half a unit each.
-  Rng rng(12);
-  std::vector<float> error(300, 0.0F), gradients(300, 0.0F), sent(300, 0.0F);
-  PackedSigns packed;
-  bool any_abstained = false;
-  for (std::uint64_t round = 0; round < 50; ++round) {
-    std::vector<float> gradient(300);
-    for (std::size_t i = 0; i < gradient.size(); ++i) {
-      gradient[i] = 0.25F * (static_cast<float>(rng.below(9)) - 4.0F);
-      gradients[i] += gradient[i];
-    }
-    pack_error_feedback(error, gradient, 0.5F, ZeroRule::Abstain, round, packed);
-    for (std::size_t i = 0; i < sent.size(); ++i) {
-      const bool none = !packed.abstained.empty() && packed.abstained.positive(i);
-      any_abstained = any_abstained || none;
-      sent[i] += none ? 0.0F : (packed.signs.positive(i) ? 0.5F : -0.5F);
-      CHECK(sent[i] + error[i] == gradients[i]);
-    }
-  }
-  CHECK(any_abstained);
-}
-
 TEST_CASE("apply_step_digest equals apply_step followed by the digest", "[core][signs]") {
   for (const std::size_t d : {1U, 64U, 1000U, 1'050'001U}) {
     for (const bool with_ties : {false, true}) {

@@ -1,2 +1,2 @@
-signet_add_tests(vote SOURCES class_separation_test.cpp data_likeness_test.cpp first_votes_test.cpp majority_tally_test.cpp last_vote_test.cpp
-  orthogonal_test.cpp vote_feedback_test.cpp voter_trust_test.cpp LINK signet::core_vote)
+signet_add_tests(vote SOURCES data_likeness_test.cpp first_votes_test.cpp majority_tally_test.cpp last_vote_test.cpp
+  orthogonal_test.cpp voter_trust_test.cpp LINK signet::core_vote)
