@@ -13,6 +13,7 @@
 #include "agent/bench/bench.hpp"
 #include "agent/board/access_advice.hpp"
 #include "agent/board/enrolled_name.hpp"
+#include "agent/board/saved_route.hpp"
 #include "agent/config/config_keys.hpp"
 #include "agent/config/config_paths.hpp"
 #include "agent/config/options.hpp"
@@ -231,6 +232,14 @@ Result<std::optional<ProcessLock>> reserve_key(const std::string& key_file) {
   return std::optional<ProcessLock>();
 }
 
+void save_route(const AgentConfig& config, const SavedRoute& file, const LastRoute& last) {
+  // A single numeric address says it all.
+  if (config.coordinator == last.route.to.text() && last.peer == last.route.to.host) return;
+  if (auto saved = file.save(last); !saved)
+    log_warning("cannot save the coordinator's address, so all are tried after a restart: {}",
+                saved.error().message);
+}
+
 /// Applies changed settings of the file if that is possible while the agent runs, and logs the
 /// others. An invalid file changes nothing.
 void reload(const AgentOptions& options, const AgentConfig& running, AgentDaemon& daemon) {
@@ -259,8 +268,9 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   const std::string public_key = *keys ? (*keys)->keys.public_key : "";
   auto privacy = BoardPrivacy::open(config.privacy);
   if (!privacy) return fail(ExitCode::Configuration, privacy.error());
-  auto transport =
-      AgentTransport::open({fixed_addresses(config.coordinator), kFrameMax, 64, std::move(*keys)});
+  const SavedRoute route(config.key_file, service_state_folder());
+  auto transport = AgentTransport::open(
+      {fixed_addresses(config.coordinator), kFrameMax, 64, std::move(*keys), route.read()});
   if (!transport) return fail(ExitCode::Network, transport.error());
   const auto data = std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
                                                 parse_memory(config.data_memory).value_or(0),
@@ -275,6 +285,7 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   daemon.prepare_by(
       {keep_backbone, [data, &config](const Job& job) { return measure_job(config, *data, job); }});
   if (options.serve) daemon.stay([data] { data->release(); });
+  daemon.on_new_route([&](const LastRoute& last) { save_route(config, route, last); });
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });

@@ -161,9 +161,11 @@ void AgentRun::perform_one(LoadData& action) {
   // Before the new one is created, because the memory may not suffice for both.
   trainer_.reset();
   auto held = parts_.model.held_start(action.job, action.name, action.digest);
+  kept_start_ = parts_.model.kept_start(action.job, action.name);
   // An offered model of faults must judge the log before the board trains on it.
   loads_after_offers_ = takes_labels_from_periods(action.job.data);
-  loads_.emplace_back([this, held = std::move(held), job = std::move(action.job),
+  loads_.emplace_back([this, held = std::move(held), kept = kept_start_,
+                       job = std::move(action.job),
                        name = std::move(action.name)]() mutable -> Worker::Completion {
     if (auto answer = prepare(job)) return [this, event = *std::move(answer)] { step(event); };
     std::vector<float> start = held ? held() : std::vector<float>();
@@ -178,6 +180,7 @@ void AgentRun::perform_one(LoadData& action) {
     expect_model_of(event->initial_parameters.size());
     if (start.size() == event->initial_parameters.size())
       event->initial_parameters = std::move(start);
+    if (kept) event->constants = kept->constants();
     return [this, job, name, trainer, event, problem = std::move(problem)] {
       parts_.model.begin(job, name);
       trainer_ = trainer;
@@ -244,6 +247,15 @@ void AgentRun::perform_one(CollectTensors& action) {
   worker_.post([this, trainer = trainer_, replica = action.replica]() -> Worker::Completion {
     return [this, event = TensorsCollected{
                       replica, trainer->collect_tensors(replica->parameters())}] { step(event); };
+  });
+}
+
+void AgentRun::perform_one(KeepStart& action) {
+  if (!kept_start_) return;
+  worker_.post([kept = *kept_start_, part = std::move(action)] {
+    if (part.parameters) kept.keep_parameters(*part.parameters);
+    if (part.constants) kept.keep_constants(*part.constants);
+    return [] {};
   });
 }
 

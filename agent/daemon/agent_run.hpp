@@ -86,6 +86,7 @@ class AgentRun {
   void perform_one(Measure& action);
   void perform_one(UseTensors& action);
   void perform_one(CollectTensors& action);
+  void perform_one(KeepStart& action);
   void perform_one(Note& action);
   void perform_one(Exit& action);
   ModelKeeper::Current current_model() const;
@@ -106,6 +107,7 @@ class AgentRun {
   std::atomic<bool> wants_steps_ = true;  // AgentSession::wants_steps(), for the worker
   Allowance allowance_;                   // of the board, without the trainer
   std::optional<TrainerProblem> trainer_problem_;
+  std::optional<KeptStart> kept_start_;  // of the job that was loaded last
   DataWatch data_;
   std::vector<Worker::Task> loads_;  // of data, which the worker has not got yet
   bool loads_after_offers_ = false;

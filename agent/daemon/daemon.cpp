@@ -81,6 +81,7 @@ ExitCode AgentDaemon::run() {
            config_.name.empty() ? "" : " '" + config_.name + "'", config_.coordinator,
            config_.server_key.empty() ? "not encrypted" : "encrypted");
   service_.ready();
+  route_ = transport_.last_route();
   allowance_ = board_.first(steady_now());
   begin_run();
   run_->resume_models(config_.name);
@@ -103,6 +104,7 @@ void AgentDaemon::turn() {
   look_at_board();
   look_at_connection();
   receive();
+  look_at_route();
   look_for_trouble();
   look_for_coordinator();
   run_->turn();
@@ -124,6 +126,7 @@ void AgentDaemon::look_at_log() {
 
 void AgentDaemon::begin_run() {
   phase_ = Phase::Session;
+  identity_.is_far = transport_.is_far();
   run_ = std::make_unique<AgentRun>(parts_, identity_);
   run_->allow(allowance_);
   run_->step(TimePassed{});
@@ -219,7 +222,14 @@ void AgentDaemon::look_at_connection() {
   if (std::exchange(connections_, connections) == connections) return;
   handshakes_failed_ = 0;
   offers_.connected();
-  run_->step(Connected{});
+  run_->step(Connected{transport_.is_far()});
+}
+
+void AgentDaemon::look_at_route() {
+  const std::optional<LastRoute>& route = transport_.last_route();
+  if (!route || route == route_) return;
+  route_ = route;
+  tell_route_(*route);
 }
 
 void AgentDaemon::look_for_trouble() {

@@ -38,6 +38,8 @@ class AgentDaemon {
   /// thread that may block.
   using Find = std::function<Result<std::vector<std::string>>()>;
   void find_by(Find find);
+  /// Called when the coordinator is heard over another route than before.
+  void on_new_route(std::function<void(const LastRoute&)> tell) { tell_route_ = std::move(tell); }
   /// Sets the function that reads changed data again. Without it, the initial data are kept.
   void renew_data_by(DataWatch::Renew renew, DataWatch::Confirm confirm) {
     parts_.renew = std::move(renew);
@@ -74,6 +76,7 @@ class AgentDaemon {
   void free_run();
   void receive();
   void look_at_connection();
+  void look_at_route();
   void look_for_trouble();
   void look_for_coordinator();
   void found(const Result<std::vector<std::string>>& addresses);
@@ -98,6 +101,8 @@ class AgentDaemon {
   std::function<void()> reload_ = [] {};
   Decline tell_decline_ = [](ExitCode, const std::string&) {};
   std::string declined_;  // the last reason for tell_decline_
+  std::function<void(const LastRoute&)> tell_route_ = [](const LastRoute&) {};
+  std::optional<LastRoute> route_;  // the last one for tell_route_
   Find find_;
   Instant next_find_ = kNever;
   std::string find_failed_;  // last logged reason

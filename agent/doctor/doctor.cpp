@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "agent/board/access_advice.hpp"
+#include "agent/board/saved_route.hpp"
 #include "agent/config/config_paths.hpp"
 #include "agent/doctor/judgements.hpp"
 #include "agent/doctor/last_refusal.hpp"
@@ -28,6 +29,7 @@
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/net/dialler.hpp"
 #include "core/platform/net/keys.hpp"
 #include "core/platform/process/environment.hpp"
 #include "core/platform/process/process.hpp"
@@ -193,8 +195,11 @@ AddressCheck check_address(const std::string& address, const CheckContext& conte
   return seen;
 }
 
-void check_addresses(const CheckContext& context, Duration patience, Findings& findings) {
+void check_addresses(const CheckContext& context, Duration patience,
+                     const std::string& state_folder, Findings& findings) {
   Findings results;
+  std::vector<Endpoint> addresses;
+  std::optional<LastRoute> last = SavedRoute(context.config.key_file, state_folder).read(), reached;
   for (const auto address : config::split_addresses(context.config.coordinator)) {
     std::vector<std::string> behind{std::string(address)};
     if (address == kMdns) {
@@ -202,10 +207,18 @@ void check_addresses(const CheckContext& context, Duration patience, Findings& f
       if (!found) results.push_back(problem_of("coordinator", found.error(), ExitCode::Network));
       behind = found ? *found : std::vector<std::string>();
     }
-    for (const std::string& one : behind)
-      results.push_back(judge_address(check_address(one, context, patience)));
+    for (const std::string& one : behind) {
+      const AddressCheck seen = check_address(one, context, patience);
+      results.push_back(judge_address(seen));
+      const auto at = parse_endpoint(one);
+      if (at) addresses.push_back(*at);
+      if (at && seen.reached && !reached) reached = {{*at}, seen.reached->host};
+    }
   }
   settle_addresses(results);
+  if (!last || std::ranges::count(addresses, last->route.to) == 0) last = reached;
+  results.push_back(
+      judge_distance(Dialler(addresses, last, own_networks(), steady_now()).is_far()));
   findings.insert(findings.end(), results.begin(), results.end());
 }
 
@@ -264,7 +277,7 @@ Findings examine(const DoctorOptions& options, const std::string& state_folder, 
       check_addresses(
           context,
           std::chrono::duration_cast<Duration>(std::chrono::duration<double>(options.timeout_s)),
-          findings);
+          state_folder, findings);
   }
   for (const char* folder : {kRuntimeFolder, ""})
     if (auto refusal = LastRefusal(options.config_file, folder).finding())

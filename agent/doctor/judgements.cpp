@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "agent/board/access_advice.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 
@@ -223,6 +224,17 @@ void settle_addresses(Findings& results) {
   if (!one_answers) return;
   for (Finding& result : results)
     if (result.level == Level::Problem) result.level = Level::Warning;
+}
+
+Finding judge_distance(bool is_far) {
+  using judgements_detail::Level;
+  if (!is_far)
+    return {"timers", Level::Ok,
+            "near: the coordinator is in this board's own network, and is found within seconds"};
+  const auto text = [](Duration time) { return std::to_string(static_cast<int>(seconds(time))); };
+  return {"timers", Level::Ok,
+          "far: to save bytes, the idle board sends a heartbeat every " + text(kFarHeartbeat) +
+              " s, and tries an absent coordinator every " + text(kFarPauseMax) + " s"};
 }
 
 Finding judge_service(std::string_view shown, const std::string& data_path,

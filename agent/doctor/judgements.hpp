@@ -37,6 +37,9 @@ Finding judge_memory(Result<std::uint64_t> available, const MemoryCgroup& cgroup
 Finding judge_disk(const std::string& folder, const Result<std::uint64_t>& left,
                    const Status& writable);
 
+/// Says which timers the agent uses; see core/base/far_timers.hpp.
+Finding judge_distance(bool is_far);
+
 /// `now`: seconds since 1970 by the board's clock.
 Finding judge_clock(std::int64_t now, bool data_have_age = false);
 

@@ -68,9 +68,18 @@ std::function<std::vector<float>()> ModelKeeper::held_start(const Job& job,
                                                             const std::string& agent_name,
                                                             std::uint64_t digest) const {
   if (rules_.every == Duration::zero() || job.privacy.enabled() || digest == 0) return {};
-  return [files = BoardModels(rules_, agent_name), job, digest] {
-    return held_parameters(files, job, digest);
-  };
+  return
+      [files = BoardModels(rules_, agent_name), kept = kept_start(job, agent_name), job, digest] {
+        std::vector<float> parameters = held_parameters(files, job, digest);
+        if (parameters.empty() && kept) parameters = kept->parameters(digest);
+        return parameters;
+      };
+}
+
+std::optional<KeptStart> ModelKeeper::kept_start(const Job& job,
+                                                 const std::string& agent_name) const {
+  if (rules_.every == Duration::zero() || external_parameters(job.model) == 0) return std::nullopt;
+  return KeptStart(BoardModels(rules_, agent_name), job.name);
 }
 
 void ModelKeeper::begin(const Job& job, const std::string& agent_name) {

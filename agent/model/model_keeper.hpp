@@ -9,6 +9,7 @@
 
 #include "agent/config/config.hpp"
 #include "agent/model/board_models.hpp"
+#include "agent/model/kept_start.hpp"
 #include "agent/model/score_keeper.hpp"
 #include "agent/model/write_queue.hpp"
 #include "agent/trainer/trainer.hpp"
@@ -52,6 +53,8 @@ class ModelKeeper {
   /// no models, or the job is private.
   std::function<std::vector<float>()> held_start(const Job& job, const std::string& agent_name,
                                                  std::uint64_t digest) const;
+  /// None unless the job is external, and the board saves models.
+  std::optional<KeptStart> kept_start(const Job& job, const std::string& agent_name) const;
   /// Sets the job and the normalisation of the run.
   void begin(const Job& job, const std::string& agent_name);
   void use(RunId run, const Normalisation& normalisation);

@@ -7,6 +7,7 @@
 
 #include "agent/follow/live_error.hpp"
 #include "agent/model/board_labels.hpp"
+#include "agent/model/kept_start.hpp"
 #include "agent/model/later_rows.hpp"
 #include "agent/model/measurement.hpp"
 #include "agent/model/saved_jobs.hpp"
@@ -23,7 +24,8 @@ namespace model_taker_detail {
 constexpr const char* kDecisionsSuffix = ".offers";
 constexpr std::int64_t kLiveAgeMaxS = std::int64_t{7} * 86'400;
 constexpr std::uintmax_t kRereadBytesMax = 4'000'000;
-constexpr Duration kReportEvery = std::chrono::minutes(5);
+// The live errors of a board that predicts change all the time.
+constexpr Duration kReportEvery = std::chrono::minutes(5), kFarReportEvery = std::chrono::hours(2);
 constexpr Duration kLeavingReportEvery = std::chrono::seconds(1);
 // A chunk may take half a minute on a slow link.
 constexpr Duration kSilenceMax = std::chrono::seconds(10),
@@ -107,14 +109,17 @@ void ModelTaker::receive(Instant now, ByteView frame) {
 }
 
 void ModelTaker::take_offers(Instant now, ModelOffers offers) {
-  coordinator_offers_ = true;
+  const bool are_first = !std::exchange(coordinator_offers_, true);
   use_name(offers.name);
-  for (const std::string& job : offers.retired_jobs) remove_saved_job(*files_, job);
+  for (const std::string& job : offers.retired_jobs) {
+    remove_saved_job(*files_, job);
+    KeptStart(*files_, job).remove();
+  }
   open_run_ = offers.open_run;
   reported_ = offers.report_digest;
   client_.set_offers(std::move(offers.offers));
-  // The coordinator answers each report of a leaving agent.
-  if (!left_run_) next_report_ = now;
+  // The coordinator answers each report of a leaving agent, and no request before the first one.
+  if (!left_run_ || are_first) next_report_ = now;
 }
 
 void ModelTaker::use_name(const std::string& name) {
@@ -317,7 +322,8 @@ std::vector<BoardModel> ModelTaker::models() {
 
 void ModelTaker::report(Instant now, AgentStage stage) {
   using namespace model_taker_detail;
-  next_report_ = now + (left_run_ ? kLeavingReportEvery : kReportEvery);
+  const Duration usual = transport_.is_far() ? kFarReportEvery : kReportEvery;
+  next_report_ = now + (left_run_ ? kLeavingReportEvery : usual);
   ModelReport report{AgentStage::Staying, 0, models(), budget_.read()};
   report.digest = digest(ByteView(encode_model_message(report))) | 1U;
   report.stage = stage;

@@ -35,7 +35,7 @@ class ModelTaker {
 
   /// Takes a frame for which is_model_frame() is true.
   void receive(Instant now, ByteView frame);
-  /// The coordinator of a new connection may be an older one.
+  /// No request is sent over a new connection before the offers have arrived.
   void connected() {
     coordinator_offers_ = false;
     client_.ask_again();

@@ -9,8 +9,6 @@
 namespace signet {
 namespace offer_client_detail {
 
-constexpr Duration kChunkWaitFirst = std::chrono::seconds(2);
-constexpr Duration kChunkWaitLongest = std::chrono::seconds(30);
 constexpr Duration kRetryFirst = std::chrono::seconds(2);
 constexpr Duration kRetryLongest = std::chrono::hours(1);
 
@@ -65,17 +63,14 @@ Instant OfferClient::due() const {
 }
 
 std::optional<ModelRequest> OfferClient::next_request(Instant now) {
-  using namespace offer_client_detail;
-  if (const ModelOffer* offer = active_ ? nullptr : next_offer(now)) {
+  if (const ModelOffer* offer = active_ ? nullptr : next_offer(now))
     active_ = Download{*offer, offer->bytes - offer->backbone_bytes};
-    active_->wait = kChunkWaitFirst;
-  }
   if (!active_ || active_->stage != Stage::Fetching || now < active_->request_at)
     return std::nullopt;
-  // The wait is not shortened again, so that a slow link does not carry each chunk twice.
-  if (active_->request_at != Instant::min())
-    active_->wait = std::min(2 * active_->wait, kChunkWaitLongest);
-  active_->request_at = now + active_->wait;
+  active_->request_at = now + PieceSize::kRepeatAfter;
+  // The board may need no more than the header.
+  if (active_->file->empty() && piece_.bytes() > PieceSize::kFirst)
+    return ModelRequest{active_->offer.id, 0, PieceSize::kFirst};
   piece_.requested(now);
   return ModelRequest{active_->offer.id, active_->file->size(), piece_.bytes()};
 }
@@ -84,7 +79,6 @@ void OfferClient::ask_again() {
   if (!active_ || active_->stage != Stage::Fetching) return;
   piece_.interrupted();
   active_->request_at = Instant::min();
-  active_->wait = offer_client_detail::kChunkWaitFirst;
 }
 
 void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {

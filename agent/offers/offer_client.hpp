@@ -80,7 +80,6 @@ class OfferClient {
     std::string job_text = {};
     Stage stage = Stage::Fetching;
     Instant request_at = Instant::min();
-    Duration wait{};
     bool has_header = false;
   };
   struct Failure {

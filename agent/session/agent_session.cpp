@@ -195,6 +195,11 @@ void AgentSession::apply_pending(Instant now) {
   if (end_.run_is_over()) final_round = end_.final_round();
   const bool is_replaced = sync_.use_snapshot(final_round);
   if (is_replaced) vote_ = {};  // the vote was computed at other parameters
+  if (is_replaced && replica()->next_round() == RoundId{0} &&
+      external_parameters(job_->model) > 0) {
+    const std::span<const float> start = replica()->parameters();
+    out_.add(KeepStart{std::make_shared<const std::vector<float>>(start.begin(), start.end())});
+  }
   while (sync_.has_next_update()) {
     auto applied = sync_.apply_next_update();
     if (applied) follow_update(now, *std::move(applied));

@@ -116,7 +116,7 @@ class AgentSession {
   void refuse_job(Instant now, const std::string& why);
   void decline(Instant now, Exit why, Reason public_reason);
   void stay_out(Instant now);
-  void wait_for_run(Instant now);
+  void wait_for_run(Instant now, Duration silence_allowed);
   void forget_replica();
   void load_data();
   Status check_classes(const std::vector<std::string>& of_run);

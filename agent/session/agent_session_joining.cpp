@@ -78,12 +78,15 @@ void AgentSession::hello_again(Instant now) {
 }
 
 // A new connection: sends a hello immediately instead of waiting for the next interval.
-void AgentSession::on(Instant now, const Connected& /*event*/) {
+void AgentSession::on(Instant now, const Connected& event) {
+  joining_.lose_connection(now);
+  joining_.set_far(event.is_far);
   declined_.expire();  // the coordinator closes all connections before each run
   hello_again(now);
 }
 
 void AgentSession::on(Instant now, const Disconnected& /*event*/) {
+  joining_.lose_connection(now);
   if (joining_.is_idle()) hello_again(now);
 }
 
@@ -190,11 +193,11 @@ void AgentSession::stay_out(Instant now) {
   joining_.stay_out(now, declined_.take_hello_wait());
 }
 
-void AgentSession::wait_for_run(Instant now) {
+void AgentSession::wait_for_run(Instant now, Duration silence_allowed) {
   if (joining_.joined()) return;
   const bool stayed_out = declined() && !joining_.waits_for_run();
   declined_.expire();
-  joining_.wait_for_run(now);
+  joining_.wait_for_run(now, silence_allowed);
   // The next run waits for this board only if the coordinator has heard of it.
   if (stayed_out) send_hello(now);
 }
@@ -301,7 +304,8 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
       out_.note(NoteLevel::Warning, said);
       return;
     case RefusalReason::RepeatedVote: return pace_.was_hasty();
-    case RefusalReason::NotBegun: return wait_for_run(now);
+    case RefusalReason::NotBegun:
+      return wait_for_run(now, std::chrono::seconds(refuse.quiet_max_s));
   }
 }
 
@@ -311,6 +315,7 @@ void AgentSession::on(Instant now, const DataLoaded& event) {
   own_figures_.reset();
   if (job_ && normalises_on_boards(*job_)) own_figures_ = summary_;
   initial_ = event.initial_parameters;
+  if (event.constants) exchange_.hold_constants(*event.constants);
   // Only a trainer that is not there yet has no samples.
   const std::string loaded = summary_.samples > 0
                                  ? "data loaded: " + std::to_string(summary_.samples) + " samples, "
@@ -338,6 +343,7 @@ void AgentSession::on_message(Instant now, const FileChunk& chunk) {
   if (external_parameters(job_->model) > 0) {
     if (auto added = exchange_.add_constants(**file, out_.actions()); !added)
       return end_.exit(Ending::BadJob, added.error().message);
+    out_.add(KeepStart{.constants = *std::move(file)});
     return go_on_with_tensors(now);
   }
   job_->data.media.backbone_file = *std::move(file);

@@ -27,7 +27,8 @@ struct Arrived {
 /// Result of LoadData.
 struct DataLoaded {
   DataSummary summary;
-  std::vector<float> initial_parameters;  ///< x_0, from the job's model and seed
+  std::vector<float> initial_parameters;        ///< x_0, from the job's model and seed
+  std::shared_ptr<const Bytes> constants = {};  ///< from the job's last KeepStart; may be null
 };
 /// Result of LoadData for a job with open sizes.
 struct SizesMeasured {
@@ -67,7 +68,9 @@ struct AllowanceChanged {
   std::optional<TrainerProblem> trainer_problem = {};
 };
 /// A new connection to the coordinator was established.
-struct Connected {};
+struct Connected {
+  bool is_far = false;  ///< see core/base/far_timers.hpp
+};
 /// There is no connection to the coordinator. Only needed while AgentSession::is_idle().
 struct Disconnected {};
 /// The coordinator rejects this board's key.
@@ -139,6 +142,11 @@ struct UseTensors {
 struct CollectTensors {
   std::shared_ptr<const Replica> replica;
 };
+/// Store a downloaded part of an external job's starting model, for the job's later runs.
+struct KeepStart {
+  std::shared_ptr<const std::vector<float>> parameters = {};  ///< one of both is null
+  std::shared_ptr<const Bytes> constants = {};
+};
 /// Why the process of an agent ends.
 enum class Ending { Finished, Stopped, Refused, BadData, BadJob, TrainerFailed };
 struct Exit {
@@ -146,7 +154,7 @@ struct Exit {
   std::string text;
 };
 using AgentAction = std::variant<Send, Reconnect, LoadData, UseNormalisation, Train, Measure,
-                                 UseTensors, CollectTensors, Note, Exit>;
+                                 UseTensors, CollectTensors, KeepStart, Note, Exit>;
 using AgentActions = std::vector<AgentAction>;
 
 }  // namespace signet

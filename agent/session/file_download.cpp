@@ -9,13 +9,6 @@
 
 namespace signet {
 
-namespace {
-
-constexpr Duration kChunkWaitFirst = std::chrono::seconds(2);
-constexpr Duration kChunkWaitLongest = std::chrono::seconds(30);
-
-}  // namespace
-
 void FileDownload::begin(Instant now, std::string digest) {
   if (digest != digest_) file_ = Bytes();
   digest_ = std::move(digest);
@@ -26,7 +19,6 @@ void FileDownload::begin(Instant now, std::string digest) {
 void FileDownload::ask_again(Instant now) {
   if (!active()) return;
   piece_.interrupted();
-  wait_ = kChunkWaitFirst;
   request(now);
 }
 
@@ -34,14 +26,11 @@ void FileDownload::request(Instant now) {
   out_.send(FileRequest{digest_, static_cast<std::uint32_t>(file_.size() / kChunkBytes),
                         static_cast<std::uint32_t>(file_.size() % kChunkBytes), piece_.bytes()});
   piece_.requested(now);
-  repeat_at_ = now + wait_;
+  repeat_at_ = now + PieceSize::kRepeatAfter;
 }
 
 void FileDownload::repeat_if_due(Instant now) {
-  if (!active() || now < repeat_at_) return;
-  // The wait is not shortened again, so that a slow link does not carry each chunk twice.
-  wait_ = next_wait(wait_, kChunkWaitLongest);
-  request(now);
+  if (active() && now >= repeat_at_) request(now);
 }
 
 Result<std::shared_ptr<const Bytes>> FileDownload::add(Instant now, const FileChunk& chunk) {

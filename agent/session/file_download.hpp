@@ -21,7 +21,7 @@ class FileDownload {
   void suspend() { active_ = false; }
   /// The last request was lost with its connection.
   void ask_again(Instant now);
-  /// Repeats a request that has no answer, after a growing wait. The received chunks are kept.
+  /// Repeats a request that has no answer for long. The received chunks are kept.
   void repeat_if_due(Instant now);
   /// Returns the complete file, or null while chunks are missing. Fails with Corrupt if the file is
   /// too large or has another digest.
@@ -39,7 +39,6 @@ class FileDownload {
   std::uint32_t chunks_ = 0;
   PieceSize piece_;
   Instant repeat_at_ = kNever;
-  Duration wait_{};
 };
 
 }  // namespace signet

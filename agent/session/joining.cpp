@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/base/far_timers.hpp"
+
 namespace signet {
 
 namespace {
@@ -10,10 +12,8 @@ namespace {
 constexpr Duration kHelloLongest = std::chrono::seconds(30);
 // The wait for an answer grows, because a large welcome takes minutes on a slow link.
 constexpr Duration kAnswerLongest = std::chrono::minutes(15);
-// Just below the idle time of TCP keep-alive, so that neither side sends probes.
-constexpr Duration kIdleHeartbeat = std::chrono::seconds(28);
-// A hello follows after a quarter of an hour, because only its answer shows that the coordinator
-// does not hang.
+// A hello follows after this number, because only its answer shows that the coordinator does not
+// hang.
 constexpr unsigned kIdleHeartbeatsMax = 31;
 // An agent gives up if its name is taken, after this number of refusals and this time. The
 // coordinator releases the name of a dead session earlier, and repeated messages or a network
@@ -35,6 +35,7 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.name = identity_.name;
   hello.software = identity_.software;
   hello.takes_models = identity_.takes_models;
+  hello.far = idle_pace_.is_far();
   // A relay may keep a connection open that no longer leads anywhere.
   if (!joined_ && now >= leaves_at_) {
     out_.add(Reconnect{});
@@ -51,15 +52,15 @@ void Joining::send_hello(Instant now, Hello hello) {
   const bool has_same_reason = std::exchange(overdue_reason_, waiting_reason_) == waiting_reason_;
   if (!is_overdue || !has_same_reason) overdue_hellos_ = 0;
   // The coordinator may be a laptop that is off for days, so only powers of two are logged.
+  const bool pauses = !refused && idle_pace_.is_far();
   if (is_overdue && std::has_single_bit(++overdue_hellos_))
-    out_.note(
-        NoteLevel::Warning,
-        std::string(refused ? "the coordinator does not admit this board"
-                            : "no answer from the coordinator") +
-            (waiting_reason_.empty() ? std::string() : " (" + waiting_reason_ + ")") +
-            "; trying again in about " +
-            std::to_string(std::chrono::duration_cast<std::chrono::seconds>(hello_wait_).count()) +
-            " s");
+    out_.note(NoteLevel::Warning,
+              std::string(refused ? "the coordinator does not admit this board"
+                                  : "no answer from the coordinator") +
+                  (waiting_reason_.empty() ? std::string() : " (" + waiting_reason_ + ")") +
+                  (pauses ? "; trying again within " : "; trying again in about ") +
+                  std::to_string(static_cast<int>(seconds(pauses ? kFarPauseMax : hello_wait_))) +
+                  " s");
   postpone_hello(now);
   hello_wait_ = next_wait(hello_wait_, kHelloLongest);
 }
@@ -84,11 +85,12 @@ void Joining::reconnect(const std::string& why) {
   out_.add(Reconnect{});
 }
 
-void Joining::wait_for_run(Instant now) {
+void Joining::wait_for_run(Instant now, Duration silence_allowed) {
   // A repeated answer must not postpone the heartbeat.
   if (joined_ || is_idle()) return;
+  idle_pace_.begin(now, silence_allowed);
   // The first heartbeat follows soon: the refusal may have been the late answer to a vote.
-  if (no_run_) next_hello_ = now + kIdleHeartbeat;
+  if (no_run_) next_hello_ = now + IdlePace::kNear;
   hello_wait_ = kHelloFirst;
   hello_open_ = false;
   waiting_reason_.clear();
@@ -97,9 +99,15 @@ void Joining::wait_for_run(Instant now) {
 }
 
 bool Joining::send_idle_heartbeat(Instant now) {
-  if (!is_idle() || idle_heartbeats_++ >= kIdleHeartbeatsMax) return false;
-  out_.send(Heartbeat{{}, {}, Activity::Waiting});
-  next_hello_ = now + kIdleHeartbeat;
+  if (!is_idle()) return false;
+  const Duration interval = idle_pace_.speak(now);
+  if (idle_heartbeats_++ >= kIdleHeartbeatsMax) return false;
+  Heartbeat heartbeat{{}, {}, Activity::Waiting};
+  if (interval > IdlePace::kNear)
+    heartbeat.quiet_s =
+        static_cast<std::uint16_t>(std::chrono::ceil<std::chrono::seconds>(interval).count());
+  out_.send(heartbeat);
+  next_hello_ = now + interval;
   return true;
 }
 

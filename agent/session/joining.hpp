@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "agent/session/disclosure.hpp"
+#include "agent/session/idle_pace.hpp"
 #include "agent/session/session_outbox.hpp"
 
 namespace signet {
@@ -18,10 +19,15 @@ class Joining {
     std::uint64_t jitter_seed = 0;  ///< random waits, so that agents do not retry together
     bool needs_privacy = false;     ///< the board refuses jobs without privacy
     bool takes_models = false;      ///< see Hello
+    bool is_far = false;            ///< until the next connection
   };
 
   Joining(SessionOutbox& out, Identity identity, Instant now)
-      : out_(out), identity_(std::move(identity)), name_(identity_.name), next_hello_(now) {}
+      : out_(out),
+        identity_(std::move(identity)),
+        name_(identity_.name),
+        idle_pace_(identity_.is_far),
+        next_hello_(now) {}
 
   bool needs_privacy() const { return identity_.needs_privacy; }
   bool joined() const { return joined_; }
@@ -63,7 +69,9 @@ class Joining {
     next_hello_ = now + out_.jittered(hello_wait);
   }
   /// The coordinator has answered that it has no run. It is ignored after a welcome.
-  void wait_for_run(Instant now);
+  void wait_for_run(Instant now, Duration silence_allowed);
+  void set_far(bool is_far) { idle_pace_.set_far(is_far); }
+  void lose_connection(Instant now) { idle_pace_.lose_connection(now); }
   bool waits_for_run() const { return no_run_; }
   /// True if that was the answer to the last hello.
   bool is_idle() const { return no_run_ && !hello_open_; }
@@ -97,6 +105,7 @@ class Joining {
   bool hello_open_ = false;       // the last hello was not answered yet
   bool no_run_ = false;           // the last answer was that the coordinator has no run
   unsigned idle_heartbeats_ = 0;  // since the last hello
+  IdlePace idle_pace_;
   Instant next_hello_;
   Duration hello_wait_ = kHelloFirst;
   Instant leaves_at_ = kNever;  // a connection on which no hello is answered

@@ -13,6 +13,7 @@ namespace {
 
 constexpr Duration kAskFirst = std::chrono::milliseconds(500);
 constexpr Duration kAskLongest = std::chrono::seconds(10);
+constexpr Duration kFirstPieceLongest = std::chrono::seconds(20);
 
 }  // namespace
 
@@ -216,8 +217,10 @@ bool ReplicaSync::lacks_only_later_rounds() const {
 void ReplicaSync::postpone_request(Instant now) {
   const std::size_t snapshot = replica_->dimension() * sizeof(float);
   const std::size_t expected = std::max(update_bytes(), std::min(snapshot, kChunkBytes));
-  request_->repeat_at =
-      now + out_.jittered(std::max(request_->repeat_wait, pace_.patience(expected)));
+  Duration wait = std::max(request_->repeat_wait, pace_.patience(expected));
+  // The link's pace is not known yet when a board fetches its starting model.
+  if (is_wrong_ && replica_->next_round() == RoundId{0}) wait = std::max(wait, kFirstPieceLongest);
+  request_->repeat_at = now + out_.jittered(wait);
 }
 
 void ReplicaSync::stop_fetching() {

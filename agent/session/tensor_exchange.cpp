@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/base/digest.hpp"
 #include "core/wire/codec.hpp"
 #include "core/wire/tensors_codec.hpp"
 
@@ -47,6 +48,12 @@ void TensorExchange::fetch_constants(Instant now, FileDownload& download) {
   if (std::exchange(fetched_, wanted) == wanted) return;
   if (wanted.empty()) return download.suspend();
   download.begin(now, wanted);
+}
+
+void TensorExchange::hold_constants(ByteView file) {
+  // A damaged file has no digest that a run asks for, so its constants are fetched.
+  if (auto tensors = decode_constants(file))
+    constants_ = {to_hex(digest(file)), *std::move(tensors)};
 }
 
 Status TensorExchange::add_constants(ByteView file, AgentActions& out) {

@@ -40,6 +40,8 @@ class TensorExchange {
   void fetch_constants(Instant now, FileDownload& download);
   /// Takes the downloaded file. Fails like decode_constants() and check_tensors().
   Status add_constants(ByteView file, AgentActions& out);
+  /// Takes the file of an earlier run, so that a run with the same constants fetches none.
+  void hold_constants(ByteView file);
   /// Stops waiting for an answer that is overdue, or if the coordinator is silent. True if it did.
   bool expire(Instant now, bool silent);
   /// Forgets the open exchange, because its messages may be lost.

@@ -51,6 +51,7 @@ Status EventLoop::run(std::unique_ptr<LongStart> start) {
 
 void EventLoop::turn() {
   wait();
+  look_for_sleep();
   look_at_signals();
   if (working_) worker_->complete();
   advance();
@@ -81,6 +82,14 @@ void EventLoop::wait() {
       std::min({now + MemoryGuard::kEvery, manager_.due(), training_ ? training_->due() : kNever});
   service_.transport().wait(service_.waker(), std::max(due, now) - now);
   service_.waker().drain();
+}
+
+/// The steady clock stands still while the machine sleeps. If the calendar is set forward instead,
+/// a run waits for its far boards for some minutes at most.
+void EventLoop::look_for_sleep() {
+  const auto now = std::chrono::system_clock::now();
+  const auto passed = std::chrono::duration_cast<Duration>(now - std::exchange(turned_at_, now));
+  if (passed > Lifecycle::kTickMax) life_.wake(steady_now(), passed);
 }
 
 void EventLoop::look_at_signals() {

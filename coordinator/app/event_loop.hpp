@@ -73,6 +73,7 @@ class EventLoop {
 
   void turn();
   void wait();
+  void look_for_sleep();
   void look_at_signals();
   void look_at_connections(Instant now);
   void train_new_model();
@@ -109,6 +110,7 @@ class EventLoop {
   std::unique_ptr<Training> training_;
   ExitCode code_ = ExitCode::Done;
   Status ports_;
+  std::chrono::system_clock::time_point turned_at_ = std::chrono::system_clock::now();
   Lifecycle::Phase shown_phase_ = Lifecycle::Phase::Idle;  // on the page
   Instant looked_at_{};                                    // for closed connections
   std::string counted_run_;  // StatusAnswer::run of the finished run that the traffic belongs to

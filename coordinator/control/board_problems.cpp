@@ -40,6 +40,12 @@ class Search {
     return connection != nullptr && connection->is_connected(facts_.now) ? connection : nullptr;
   }
 
+  bool may_return(const std::string& board) const {
+    const auto& boards = facts_.deployments.record().boards;
+    return boards.contains(board) && boards.at(board).is_far &&
+           facts_.connections.may_return(board, facts_.now);
+  }
+
   void add(Problem kind, const std::string& board, const std::string& detail = "",
            bool needs_action = true) {
     Affected& affected = found_[kind];
@@ -52,6 +58,8 @@ class Search {
     if (job_.good_run != 0 && job_.last.needs_all && !member.in_model)
       add(Problem::NotInModel, board, "", false);
     const Connection* connection = connection_of(board);
+    if (connection == nullptr && may_return(board))
+      return add(Problem::Reconnecting, board, "", false);
     if (connection == nullptr) return add(Problem::Absent, board);
     if (!member.last.attendance.took_part()) look_at_absence(board, member);
     const bool was_odd = member.last.odd && member.last.attendance.took_part();

@@ -110,7 +110,7 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
     if (problem.kind != Problem::NotInLastRun &&
         (problem.kind != Problem::Inaccurate || problem.needs_action))
       health.text += "; " + problem.text;
-  if (health.healthy && job != nullptr)
+  if (health.healthy && job != nullptr && first_boards(health, Problem::Reconnecting).empty())
     health.text += "; " + counted(health.boards, "board") + " connected";
   health.missing = first_boards(health, Problem::Absent);
   health.absent = first_boards(health, Problem::NotInLastRun);

@@ -204,6 +204,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
               "Keep " + names + " on during the runs, or move the job's timer."};
     case Problem::NotInLastRun: return {"not in the last run: " + names};
     case Problem::NotInModel: return {"the model lacks " + names};
+    case Problem::Reconnecting: return {"expected to reconnect within minutes: " + names};
     case Problem::OddData: return of_odd_data(affected, name, deployments);
     case Problem::SlowRows:
       return {"slower rows are left out: " + names,
@@ -378,8 +379,9 @@ JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
                           const std::map<Problem, Affected>& boards) {
   using namespace remedies_detail;
   const bool boards_have_remedy = std::ranges::any_of(boards, [](const auto& one) {
-    return one.first >= Problem::Absent && one.first <= Problem::MissesRuns &&
-           !one.second.urgent.empty();
+    return one.first == Problem::Reconnecting ||
+           (one.first >= Problem::Absent && one.first <= Problem::MissesRuns &&
+            !one.second.urgent.empty());
   });
   auto [cause, remedy, command] = of_run(run, deployments, boards_have_remedy);
   const bool needs_action = boards_have_remedy || !remedy.empty();

@@ -170,6 +170,7 @@ Json json_of(const std::string& name, const BoardRecord& board) {
             {"support", static_cast<unsigned>(board.support)},
             {"models", std::move(models)}};
   if (!board.declines.empty()) json["declines"] = board.declines;
+  if (board.is_far) json["is_far"] = true;
   if (board.budget.limit) each_budget_field(board.budget, FieldWriter{json});
   return json;
 }
@@ -200,6 +201,7 @@ bool read_board(const Json& json, DeploymentRecord& record) {
   reader("heard", board.heard);
   reader("support", support);
   reader.later("declines", board.declines);
+  reader.later("is_far", board.is_far);
   each_budget_field(board.budget, reader);
   board.support = static_cast<ModelSupport>(support);
   if (!reader.wrong.empty() ||

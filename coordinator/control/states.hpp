@@ -127,6 +127,7 @@ enum class Problem {
   MissesRuns,    ///< it was off for each run of a week
   NotInLastRun,  ///< any of them, or it was off
   NotInModel,    ///< the job needs all its boards, but its model was offered without this one
+  Reconnecting,  ///< it is far and not connected, but its next attempt is not overdue
   OddData,
   AlikeClasses,
   SlowRows,  ///< the job leaves out many of its rows
@@ -156,6 +157,7 @@ inline constexpr std::array kProblemWords{"",
                                           "misses_runs",
                                           "not_in_last_run",
                                           "not_in_model",
+                                          "reconnecting",
                                           "odd_data",
                                           "alike_classes",
                                           "slow_rows",

@@ -383,7 +383,9 @@ bool Deployments::hello(const std::string& board, const BoardRecord& news, bool 
                            })->first));
   if (news.support != ModelSupport::Offers) report(board, {});
   BoardRecord& known = boards[board];
-  const bool changed = is_new || known.software != news.software || known.support != news.support;
+  const bool changed = is_new || known.software != news.software || known.support != news.support ||
+                       known.is_far != news.is_far;
+  known.is_far = news.is_far;
   known.software = news.software;
   known.support = news.support;
   known.heard = news.heard;

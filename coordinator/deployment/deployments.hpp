@@ -47,6 +47,7 @@ struct BoardRecord {
   std::vector<BoardModel> models = {};
   BoardBudget budget = {};
   std::map<std::string, std::uint64_t> declines = {};  ///< offers in a row, by job
+  bool is_far = false;                                 ///< see core/base/far_timers.hpp
 
   bool operator==(const BoardRecord&) const = default;
 };

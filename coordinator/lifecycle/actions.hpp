@@ -35,7 +35,7 @@ struct BeginTraining {
 };
 /// An event for the round machine.
 struct TellRun {
-  std::variant<StopRequested, WaitOver, RunAbandoned> event;
+  std::variant<StopRequested, WaitOver, Slept, RunAbandoned> event;
 };
 /// Record why a run without a round machine has failed.
 struct SaveFailure {

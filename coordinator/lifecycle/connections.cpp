@@ -1,8 +1,10 @@
 #include "coordinator/lifecycle/connections.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "coordinator/round/admission/release_check.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/base/name.hpp"
 
 namespace signet {
@@ -19,6 +21,14 @@ const Connection* Connections::find(const std::string& name) const {
   return found == by_name_.end() ? nullptr : &found->second;
 }
 
+// The coordinator cannot tell when within the silence the board has lost its connection.
+bool Connections::may_return(const std::string& name, Instant now) const {
+  const Connection* connection = find(name);
+  const bool was_heard = connection != nullptr && !connection->peer.empty();
+  return now < awake_since_ + kFarReturn ||
+         (was_heard && now < connection->heard + connection->silence + kFarReturn);
+}
+
 Connections::Entry* Connections::note(Instant now, const PeerMessage& message, Duration taken_for) {
   if (const auto* hello = std::get_if<Hello>(&message.message))
     return greet(now, message, *hello, taken_for);
@@ -26,6 +36,11 @@ Connections::Entry* Connections::note(Instant now, const PeerMessage& message, D
   if (entry == nullptr) return nullptr;
   Connection& connection = entry->second;
   connection.heard = now;
+  if (const auto* heartbeat = std::get_if<Heartbeat>(&message.message)) {
+    constexpr Duration kMargin = std::chrono::seconds(45);
+    const std::chrono::seconds quiet(std::min(heartbeat->quiet_s, Connection::kQuietMaxS));
+    connection.silence = std::max(Connection::kSilence, quiet + kMargin);
+  }
   const auto* goodbye = std::get_if<Goodbye>(&message.message);
   if (goodbye == nullptr) return entry;
   connection.idle = false;

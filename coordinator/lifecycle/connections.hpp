@@ -15,8 +15,10 @@ namespace signet {
 
 /// The connection over which a board has said hello last.
 struct Connection {
-  /// An agent without a run sends a message about every 30 seconds.
+  /// An agent without a run sends a message about every 30 seconds, unless it announces more.
   static constexpr Duration kSilence = std::chrono::seconds(75);
+  /// The most that it may announce: less than the idle time of TCP keep-alive.
+  static constexpr std::uint16_t kQuietMaxS = 290;
   /// After a run or a dropped connection, an agent says hello again within this time.
   static constexpr Duration kReturnTime = std::chrono::seconds(10);
 
@@ -36,8 +38,9 @@ struct Connection {
   std::uint64_t report_digest = 0;  ///< 0: it has not reported its models yet
   Instant since{};                  ///< of the first hello over this connection
   KeyReturns returns = {};
+  Duration silence = kSilence;  ///< after which the board counts as gone
 
-  bool is_open(Instant now) const { return state == State::Open && now - heard < kSilence; }
+  bool is_open(Instant now) const { return state == State::Open && now - heard < silence; }
   bool is_returning(Instant now) const { return now < returns_until; }
   /// For operators: also true during the moment that an agent needs to reconnect or restart.
   bool is_connected(Instant now) const {
@@ -60,12 +63,16 @@ class Connections {
   void drop_all(Instant now);
   /// The board was connected before the coordinator restarted.
   void expect(Instant now, const std::string& name);
+  /// The coordinator has started, or its machine has woken.
+  void wake(Instant now) { awake_since_ = now; }
   void rename(const std::string& from, const std::string& to);
   void forget(const std::string& name);
 
   /// Null if there is none. `key_name` is "" without keys.
   Entry* sender(const PeerId& peer, const std::string& key_name);
   const Connection* find(const std::string& name) const;
+  /// For a far board that is not connected: true until its next attempt is overdue.
+  bool may_return(const std::string& name, Instant now) const;
   const ByName& by_name() const { return by_name_; }
 
  private:
@@ -74,7 +81,7 @@ class Connections {
 
   ByName by_name_;
   std::unordered_map<PeerId, std::string> names_;
-  Instant next_sweep_ = Instant::min();
+  Instant next_sweep_ = Instant::min(), awake_since_ = Instant::min();
 };
 
 }  // namespace signet

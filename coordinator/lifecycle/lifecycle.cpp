@@ -42,6 +42,8 @@ bool Lifecycle::receive(Instant now, const CoordinatorEvent& event) {
   const auto* message = std::get_if<PeerMessage>(&event);
   Connections::Entry* sender = nullptr;
   if (message != nullptr) {
+    if (const auto* hello = std::get_if<Hello>(&message->message))
+      has_far_boards_ = has_far_boards_ || hello->far;
     // As in a run, an agent without a key waits until the holder of its name is silent.
     sender = connections_.note(now, *message, sizing_ ? job_->round.heartbeat * 5 / 2 : Duration());
   } else if (const auto* gone = std::get_if<PeerGone>(&event)) {
@@ -200,6 +202,7 @@ void Lifecycle::leave_opening() {
   invited_ = board_wait().own;
   for (const auto& [name, connection] : connections_.by_name())
     if (connection.is_open(now_)) invited_.insert(name);
+  look_for_far_boards();
   if (machine_ != nullptr) return begin_training(serving_);
   if (is_interrupted()) return ended(false, "");
   phase_ = Phase::Sizing;

@@ -49,6 +49,8 @@ class Lifecycle {
 
   std::optional<LifecycleAction> next();
   void tick(Instant now);
+  /// The machine has slept for this time, which `now` may lack.
+  void wake(Instant now, Duration slept);
   /// Takes an event of a peer or of the fleet. Returns true if the round machine is to get it.
   bool receive(Instant now, const CoordinatorEvent& event);
 
@@ -95,7 +97,7 @@ class Lifecycle {
   /// True if the open run has begun, and the board has been ready in it.
   bool has_member(const std::string& board) const;
   /// True during a run, unless it waits for its first boards, or no round could close for a
-  /// minute because boards pause or are gone.
+  /// minute because boards pause or are gone. It also stays true while far boards may return.
   bool needs_machine_awake() const;
 
  private:
@@ -120,6 +122,8 @@ class Lifecycle {
   // In lifecycle_waiting.cpp:
   BoardWait board_wait() const;
   void begin_wait();
+  void look_for_far_boards();
+  void extend_wait();
   void pass_time(Duration time);
   void end_wait();
   const AwaitedBoards* awaited() const;
@@ -155,6 +159,7 @@ class Lifecycle {
   std::optional<Sizing> sizing_;
   const RoundMachine* machine_ = nullptr;
   std::set<std::string> invited_;  // the boards that the next phase waits for
+  bool has_far_boards_ = false;
   // Its current wait:
   Duration waited_{}, wait_{};
   Duration stalled_{};  // in the open round

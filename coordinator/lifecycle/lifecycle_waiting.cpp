@@ -4,6 +4,7 @@
 
 #include "coordinator/lifecycle/lifecycle.hpp"
 #include "coordinator/round/round_machine.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 
@@ -102,7 +103,9 @@ bool Lifecycle::is_stalled() const {
 }
 
 bool Lifecycle::needs_machine_awake() const {
-  if (!task_ || (stalled_ >= kStalledAwake && is_stalled())) return false;
+  if (!task_) return false;
+  if (has_far_boards_ && phase_ != Phase::Opening && stalled_ < kFarReturn) return true;
+  if (stalled_ >= kStalledAwake && is_stalled()) return false;
   if (has_begun() || (serving_ && is_limited())) return true;
   return phase_ != Phase::Opening && (awaited() == nullptr || present() >= needed());
 }
@@ -117,11 +120,36 @@ void Lifecycle::begin_wait() {
   round_.reset();
 }
 
+/// Any board may belong to a job that has finished no run.
+void Lifecycle::look_for_far_boards() {
+  const JobRecord* job = deployments_.job(task_->job);
+  std::vector<std::string> far;
+  for (const auto& [name, board] : deployments_.record().boards)
+    if (board.is_far && (job == nullptr || invited_.contains(name))) far.push_back(name);
+  has_far_boards_ = !far.empty();
+  if (far.empty() || !serving_ || job_->round.wait >= kFarReturn) return;
+  const std::string needed = std::to_string(static_cast<int>(seconds(kFarReturn)));
+  add(Note{NoteLevel::Warning,
+           "round.wait_s is too short for " + names_text(far) +
+               ": a board outside the coordinator's network may need " + needed +
+               " s to connect, and then misses the run; remove the key, or raise it to " + needed});
+}
+
+void Lifecycle::wake(Instant now, Duration slept) {
+  connections_.wake(now);
+  if (!job_) return;
+  extend_wait();
+  if (has_far_boards_) stalled_ = {};
+  if (phase_ == Phase::Training) add(TellRun{Slept{slept}});
+}
+
+void Lifecycle::extend_wait() {
+  const Duration needed = has_far_boards_ ? kFarReturn : kWaitAfterSleep;
+  wait_ = std::max(wait_, waited_ + std::min(needed, job_->round.wait));
+}
+
 void Lifecycle::pass_time(Duration time) {
-  if (time > kTickMax) {
-    wait_ = std::max(wait_, waited_ + std::min(kWaitAfterSleep, job_->round.wait));
-    return;
-  }
+  if (time > kTickMax) return extend_wait();
   if (phase_ == Phase::Opening) waited_ += time;
   // Boards of other jobs are present for a moment whenever they try this one again.
   if (is_stalled()) stalled_ += time;

@@ -12,7 +12,11 @@ bool OfferServer::greet(const PeerId& peer, const std::string& key_name, const H
   const Connections::Entry* sender = connections_.sender(peer, key_name);
   if (sender == nullptr) return false;
   const ModelSupport support = hello.takes_models ? ModelSupport::Offers : ModelSupport::NoFiles;
-  const bool changed = deployments_.hello(sender->first, {printable(hello.software), time, support},
+  const bool changed = deployments_.hello(sender->first,
+                                          {.software = printable(hello.software),
+                                           .heard = time,
+                                           .support = support,
+                                           .is_far = hello.far},
                                           !key_name.empty());
   send_offers(*sender);
   return changed;

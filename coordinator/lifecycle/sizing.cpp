@@ -31,7 +31,9 @@ Refuse hello_needed() {
 }
 
 Refuse no_run() {
-  return {RefusalReason::NotBegun, "the coordinator has no run", {}};
+  Refuse refusal{RefusalReason::NotBegun, "the coordinator has no run", {}};
+  refusal.quiet_max_s = Connection::kQuietMaxS;
+  return refusal;
 }
 
 Sizing::Sizing(const Connections& connections, Job job, DataSizes test, const BoardWait& wait,

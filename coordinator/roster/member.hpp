@@ -70,6 +70,8 @@ class Member : public Voter {
 
   /// A round has waited for it after a return, and none of its votes has counted since.
   bool has_used_return = false;
+  /// It is far, and the run has waited for it since it was last ready.
+  bool was_expected = false;
 
   // Its admission:
   std::optional<std::uint64_t> saved_samples;  ///< number in the state file; none if not saved
@@ -83,6 +85,7 @@ class Member : public Voter {
     bool outvoted = false;      ///< those others were a majority
     bool of_job = false;        ///< it was one of the job's boards when it became ready
     bool released = false;      ///< it was revoked or forgotten, so no round is held for it
+    bool is_far = false;        ///< see core/base/far_timers.hpp
 
     bool operator==(const Marks&) const = default;
   };

@@ -56,14 +56,18 @@ struct BoardReleased {
 };
 /// round.wait_s has passed, and the run goes on without its absent boards.
 struct WaitOver {};
+/// The coordinator's machine has slept, or its process has stood still.
+struct Slept {
+  Duration time;
+};
 /// The run fails, because it lacks boards.
 struct RunAbandoned {
   std::string why;
 };
 /// Evaluated is the result of the action Evaluate.
-using CoordinatorEvent =
-    std::variant<PeerMessage, PeerGarbage, PeerGone, AgentRevoked, AgentRenamed, TimePassed,
-                 RoundsHeld, Evaluated, StopRequested, BoardReleased, WaitOver, RunAbandoned>;
+using CoordinatorEvent = std::variant<PeerMessage, PeerGarbage, PeerGone, AgentRevoked,
+                                      AgentRenamed, TimePassed, RoundsHeld, Evaluated,
+                                      StopRequested, BoardReleased, WaitOver, Slept, RunAbandoned>;
 
 /// The result of a closed round; shared, because the log, the store and messages use it.
 struct UpdateRecord {

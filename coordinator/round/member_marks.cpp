@@ -9,7 +9,7 @@ namespace {
 struct SavedMarks {
   std::uint32_t agent = 0, flags = 0, text_size = 0;
 
-  static constexpr std::uint32_t kOutvoted = 1, kOfJob = 2, kReleased = 4;
+  static constexpr std::uint32_t kOutvoted = 1, kOfJob = 2, kReleased = 4, kFar = 8;
 };
 
 }  // namespace
@@ -24,6 +24,7 @@ Bytes pack_marks(const Roster& roster) {
     if (marks.outvoted) saved.flags |= SavedMarks::kOutvoted;
     if (marks.of_job) saved.flags |= SavedMarks::kOfJob;
     if (marks.released) saved.flags |= SavedMarks::kReleased;
+    if (marks.is_far) saved.flags |= SavedMarks::kFar;
     for (const ByteView part :
          {ByteView(std::as_bytes(std::span(&saved, 1))), view_bytes(marks.outlying)})
       bytes.insert(bytes.end(), part.begin(), part.end());
@@ -45,7 +46,8 @@ Status restore_marks(ByteView saved, Roster& roster) {
     by_agent[one.agent] = {.outlying = to_text(saved.first(one.text_size)),
                            .outvoted = (one.flags & SavedMarks::kOutvoted) != 0,
                            .of_job = (one.flags & SavedMarks::kOfJob) != 0,
-                           .released = (one.flags & SavedMarks::kReleased) != 0};
+                           .released = (one.flags & SavedMarks::kReleased) != 0,
+                           .is_far = (one.flags & SavedMarks::kFar) != 0};
     saved = saved.subspan(one.text_size);
   }
   for (const auto& [name, member] : roster.members())

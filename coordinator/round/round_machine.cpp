@@ -41,6 +41,7 @@ Result<std::unique_ptr<RoundMachine>> RoundMachine::create(Job job, std::string 
   if (machine->begun())
     if (auto restored = restore_marks(machine->saved_marks_, machine->roster_); !restored)
       return restored.error();
+  machine->expect_far_boards(now, true);
   return machine;
 }
 

@@ -157,7 +157,12 @@ class RoundMachine {
   void on(Instant now, const StopRequested& event);
   void on(Instant now, const BoardReleased& event);
   void on(Instant now, const WaitOver& event);
+  void on(Instant now, const Slept& event);
   void on(Instant now, const RunAbandoned& event);
+
+  /// Holds the open round for the far boards that were cut off by the coordinator's absence.
+  /// `was_away`: that is certain, so it also concerns those that seem live or are expected already.
+  void expect_far_boards(Instant now, bool was_away);
 
   void join(Instant now, const PeerId& peer, const Hello& hello, const std::string& key_name);
   void on_message(Instant now, const PeerId& peer, const Vote& vote);

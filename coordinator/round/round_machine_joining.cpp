@@ -4,6 +4,7 @@
 
 #include "coordinator/round/file_server.hpp"
 #include "coordinator/round/round_machine.hpp"
+#include "core/base/far_timers.hpp"
 
 namespace signet {
 
@@ -32,6 +33,22 @@ void RoundMachine::on(Instant now, const BoardReleased& event) {
 
 void RoundMachine::on(Instant /*now*/, const WaitOver& /*event*/) {
   admission_.awaited().end_wait(out_);
+}
+
+// A board gives up its connection after round.silence_s, and pauses some time after that.
+void RoundMachine::on(Instant now, const Slept& event) {
+  if (event.time > job_.round.silence + std::chrono::seconds(15)) expect_far_boards(now, true);
+}
+
+void RoundMachine::expect_far_boards(Instant now, bool was_away) {
+  if (!begun() || finished()) return;
+  for (const auto& [name, member] : roster_.members()) {
+    if (!member.marks.is_far || member.marks.released) continue;
+    const bool is_cut_off = member.live() ? was_away : member.lost() && !member.was_expected;
+    if (!is_cut_off && !(was_away && admission_.expected().has(name))) continue;
+    admission_.expected().add_far(name, now + kFarReturn);
+    roster_.find_name(name)->was_expected = true;
+  }
 }
 
 void RoundMachine::try_begin(Instant now) {
@@ -85,8 +102,14 @@ void RoundMachine::become_ready(Instant now, Member& member, const Hello& hello)
   const bool was_ready = member.ready();
   const bool returns =
       phase_ == Phase::Voting && member.known() && !(was_ready && member.awaited());
+  // If all boards were lost, it was probably the coordinator's network that failed.
+  if (returns && roster_.ready_count() == 0) expect_far_boards(now, false);
+  member.was_expected = false;
+  const bool has_new_mark =
+      std::exchange(member.marks.is_far, hello.far) != hello.far || (hello.far && !member.known());
   if (admission_.defer_data(member, hello)) return;
   if (!admission_.accept_data(now, member, hello, normalisation_)) return wait_for_fewer(now);
+  if (has_new_mark && begun()) save_marks();
   if (!was_ready) member.statistics.on_return(now);
   if (hold_.is_available() && !member.marks.of_job &&
       awaited_boards().own().contains(member.name)) {

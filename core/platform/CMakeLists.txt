@@ -4,8 +4,8 @@ add_library(signet_platform STATIC
   ${signet_system}/guards.cpp ${signet_system}/system_calls.cpp ${signet_system}/system_manager.cpp
   files/access.cpp files/dated_name.cpp files/disk_use.cpp files/data_files.cpp files/feature_cache.cpp files/files.cpp
   files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp files/process_lock.cpp
-  net/control_path.cpp net/control_sockets.cpp net/keys.cpp net/local_socket.cpp net/own_addresses.cpp
-  net/reach.cpp
+  net/control_path.cpp net/control_sockets.cpp net/dialler.cpp net/keys.cpp net/local_socket.cpp net/own_addresses.cpp
+  net/own_networks.cpp net/reach.cpp
   process/control_group.cpp process/converters.cpp
   process/last_line.cpp process/open_files.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
   process/out_of_memory.cpp process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp

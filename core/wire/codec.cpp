@@ -86,7 +86,8 @@ Bytes header_of(const Hello& m) {
       m.data.lines_left_out, optional_of(m.data.held_out), kForRelease011, kForRelease011,
       magnitude, target_magnitude, m.late, m.job_version, kForRelease011, sizes,
       m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths,
-      m.data.only_recall, m.data.slow_rows, static_cast<std::uint8_t>(m.data.left_out_percent));
+      m.data.only_recall, m.data.slow_rows, static_cast<std::uint8_t>(m.data.left_out_percent),
+      m.far);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -121,7 +122,7 @@ Bytes header_of(const Refuse& m) {
   Builder b;
   const auto text = b.CreateString(m.text);
   const auto body = fb::CreateRefuse(b, static_cast<std::uint8_t>(m.reason), text, m.round.value,
-                                     m.protocol_min, m.protocol_max, m.serving);
+                                     m.protocol_min, m.protocol_max, m.serving, m.quiet_max_s);
   return wrap<fb::Join>(b, fb::JoinBody::Refuse, body.Union(), fb::JoinIdentifier());
 }
 
@@ -206,7 +207,7 @@ Bytes header_of(const Heartbeat& m) {
   Builder b;
   const auto body =
       fb::CreateHeartbeat(b, m.run.value, m.round.value, static_cast<std::uint8_t>(m.activity),
-                          m.vote_received, optional_of(m.heat_c), optional_of(m.load));
+                          m.vote_received, optional_of(m.heat_c), optional_of(m.load), m.quiet_s);
   return wrap<fb::Presence>(b, fb::PresenceBody::Heartbeat, body.Union(), fb::PresenceIdentifier());
 }
 
@@ -350,6 +351,7 @@ Result<Message> read(const fb::Hello& t) {
   if (auto sound = read_directions(t, m.data.mean.size(), m.data.directions); !sound)
     return sound.error();
   m.late = t.late();
+  m.far = t.far();
   if (t.sizes() != nullptr) {
     auto sizes = sizes_of(*t.sizes());
     if (!sizes) return sizes.error();
@@ -431,7 +433,8 @@ Result<Message> read(const fb::Refuse& t) {
                         {t.round()},
                         t.protocol_min(),
                         t.protocol_max(),
-                        t.serving()}};
+                        t.serving(),
+                        t.quiet_max_s()}};
 }
 
 Result<Message> read(const fb::Vote& t) {
@@ -542,6 +545,7 @@ Result<Message> read(const fb::Heartbeat& t) {
   Heartbeat m{{t.run()}, {t.round()}, *activity, t.vote_received()};
   if (const auto heat = t.heat_c(); heat && std::isfinite(*heat)) m.heat_c = *heat;
   if (const auto load = t.load(); load && std::isfinite(*load)) m.load = *load;
+  m.quiet_s = t.quiet_s();
   return Message{m};
 }
 

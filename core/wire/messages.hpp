@@ -117,6 +117,7 @@ struct Hello {
   /// The answer to a job with open sizes; `ready` is false then.
   std::optional<DataSizes> sizes = {};
   bool takes_models = false;  ///< see model_messages.hpp
+  bool far = false;           ///< see core/base/far_timers.hpp
 };
 
 struct Welcome {
@@ -144,7 +145,8 @@ struct Refuse {
   std::string text;
   RoundId round;
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
-  bool serving = false;  ///< as in Welcome
+  bool serving = false;           ///< as in Welcome
+  std::uint16_t quiet_max_s = 0;  ///< without a run: the limit of Heartbeat::quiet_s
 };
 
 /// What an agent's carry is made of, so that the coordinator notices when it was lost.
@@ -251,6 +253,7 @@ struct Heartbeat {
   bool vote_received = false;
   std::optional<float> heat_c = {};  ///< temperature of the board in degrees Celsius
   std::optional<float> load = {};    ///< share of the board's processors in use, 0 to 1
+  std::uint16_t quiet_s = 0;         ///< until the next message of an idle agent; 0: less than 30 s
 };
 
 struct Goodbye {

@@ -17,6 +17,11 @@ namespace signet {
 /// which no smaller piece would shorten.
 class PieceSize {
  public:
+  /// A request is repeated after this time. TCP loses nothing while its connection lasts, so an
+  /// earlier repetition would only make a slow link carry the piece twice.
+  static constexpr Duration kRepeatAfter = std::chrono::seconds(30);
+  static constexpr std::uint32_t kFirst = 8192;
+
   std::uint32_t bytes() const { return bytes_; }
 
   /// A repeated request does not count, because the answer may be that to the first one.
@@ -54,7 +59,7 @@ class PieceSize {
     last_took_ = took;
   }
 
-  std::uint32_t bytes_ = 8192, last_bytes_ = 0;
+  std::uint32_t bytes_ = kFirst, last_bytes_ = 0;
   Duration last_took_{};
   std::optional<Duration> delay_;
   Instant since_ = kNever;

@@ -1,6 +1,6 @@
 signet_add_tests(agent_config SOURCES config/config_keep_test.cpp config/config_paths_test.cpp config/config_test.cpp LINK signet::agent_config)
 signet_add_tests(agent_session
-  SOURCES session/catch_up_test.cpp session/disclosure_test.cpp session/ending_test.cpp session/holdout_test.cpp session/identity_test.cpp session/joining_test.cpp session/new_data_test.cpp session/missed_updates_test.cpp
+  SOURCES session/catch_up_test.cpp session/disclosure_test.cpp session/ending_test.cpp session/far_board_test.cpp session/holdout_test.cpp session/identity_test.cpp session/joining_test.cpp session/new_data_test.cpp session/missed_updates_test.cpp
           session/pausing_test.cpp session/random_events_test.cpp session/rounds_test.cpp session/slow_link_test.cpp
           session/next_run_test.cpp session/preparation_test.cpp session/sync_states_test.cpp session/tensor_exchange_test.cpp
   LINK signet::agent_session)
@@ -8,7 +8,7 @@ signet_add_tests(agent_privacy
   SOURCES privacy/audit_test.cpp privacy/budget_test.cpp privacy/causes_test.cpp privacy/clipping_test.cpp privacy/messages_test.cpp
   LINK signet::agent_privacy signet::agent_session signet::board_data signet::platform)
 signet_add_tests(agent_model SOURCES model/adapted_files_test.cpp model/comparison_test.cpp model/later_rows_test.cpp
-  model/external_choice_test.cpp model/model_keeper_test.cpp model/offer_client_test.cpp LINK signet::agent_daemon)
+  model/external_choice_test.cpp model/kept_start_test.cpp model/model_keeper_test.cpp model/offer_client_test.cpp LINK signet::agent_daemon)
 signet_add_tests(agent_follow SOURCES follow/outage_watch_test.cpp follow/live_error_test.cpp follow/log_reader_test.cpp
   follow/new_files_test.cpp follow/publishing_test.cpp
   LINK signet::agent_follow signet::live_error signet::json)
@@ -22,7 +22,7 @@ signet_add_tests(trainer SOURCES trainer/adaptation_test.cpp trainer/batch_sprea
 signet_add_tests(external_trainer
   SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp external/trainer_secant_test.cpp
   LINK signet::external_trainer signet::agent_session)
-signet_add_tests(agent_join PROGRAM agent SOURCES board/enrolled_name_test.cpp join/joined_config_test.cpp
+signet_add_tests(agent_join PROGRAM agent SOURCES board/enrolled_name_test.cpp board/saved_route_test.cpp join/joined_config_test.cpp
   LINK signet::agent_join signet::platform)
 signet_add_tests(agent_record PROGRAM agent SOURCES record/recording_test.cpp
   LINK signet::agent_record)

@@ -138,6 +138,8 @@ inline std::vector<Message> sample_messages() {
       Holdout{run, {42}, 0xfeed, {6, 0, 2.5, {}, {}, {}}, true},
       Welcome{1, {7}, run, "", false, {}, {}, "", 0, 0, {}, {}, false, false, true},
       Refuse{RefusalReason::DataMismatch, "other columns", {}, 1, 1, true},
+      Refuse{RefusalReason::NotBegun, "no run", {}, 1, 1, false, 290},
+      Heartbeat{{}, {}, Activity::Waiting, false, {}, {}, 220},
       Goodbye{
           run, GoodbyeReason::Declined, "no data", {}, 0, 1000, 2000, {}, Hindrance::MissingFile},
       CatchUpRequest{run, false, {}, 0, {40}, 2, {}, 4096, 8192, 0xbeef},

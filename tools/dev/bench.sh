@@ -11,11 +11,11 @@ benchmark_targets() { # PART OF NAME
     grep -F -- "$1" | sort
 }
 
-# Makes the paths of --json, --log, --plot and --beside absolute, because benchmarks run in another folder.
+# Makes the paths of --json, --log, --logs, --plot and --beside absolute, because benchmarks run in another folder.
 with_absolute_json() { # ARGUMENT... -> one a line
   local previous='' argument
   for argument in "$@"; do
-    if [[ $previous =~ ^--(json|log|plot|beside)$ ]]; then argument=$(absolute_path "$argument"); fi
+    if [[ $previous =~ ^--(json|log|logs|plot|beside)$ ]]; then argument=$(absolute_path "$argument"); fi
     printf '%s\n' "$argument"
     previous=$argument
   done
@@ -52,6 +52,13 @@ bench_nights() { # ARGUMENT...
   need_packages rounds
   build_preset "$bench_preset" signet-coordinator signet signet-agent
   /usr/bin/python3 "$root/tests/bench/nights.py" --build "$root/build/$bench_preset" "$@"
+}
+
+# Measures a board's traffic in a month; needs root.
+bench_month() { # ARGUMENT...
+  need_packages rounds netfaults
+  build_preset "$bench_preset" signet-coordinator signet signet-agent
+  /usr/bin/python3 "$root/tests/bench/month.py" --build "$root/build/$bench_preset" "$@"
 }
 
 # Measures the cost of the page of a run.
@@ -149,7 +156,7 @@ run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   grep -q '^benchmark_DIR:PATH=.*NOTFOUND' "$root/build/$bench_preset/CMakeCache.txt" &&
     quietly "configuring $bench_preset" "$root/build/$bench_preset.configure.log" run_in_root cmake --preset "$bench_preset"
   case $name in
-    rounds | fleet | large | nights | page | table | gradients | predict | quick)
+    rounds | fleet | large | month | nights | page | table | gradients | predict | quick)
       "bench_$name" "${arguments[@]}"
       return
       ;;

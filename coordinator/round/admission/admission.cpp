@@ -307,9 +307,10 @@ void Admission::note_goodbye(Instant now, Member& member, const Goodbye& goodbye
 
 void Admission::expire(Instant now) {
   if (now < expected_.until()) return;
-  run_.out.note(NoteLevel::Warning,
-                "continuing without " + counted(expected_.count(), "agent") +
-                    " from before the restart; the time limit for reconnecting has passed");
+  run_.out.note(NoteLevel::Warning, "continuing without " + counted(expected_.count(), "agent") +
+                                        (expected_.has_far() ? " from before the interruption"
+                                                             : " from before the restart") +
+                                        "; the time limit for reconnecting has passed");
   expected_.clear();
 }
 

@@ -15,6 +15,7 @@
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/platform/net/keys.hpp"
+#include "core/platform/net/route.hpp"
 #include "core/platform/threads/waker.hpp"
 
 namespace signet {
@@ -146,8 +147,8 @@ class CoordinatorTransport {
   virtual bool answer_control(const Received& question, ByteView answer) = 0;
 };
 
-/// The agent's socket: a DEALER for the ROUTER. It reconnects automatically after 0.2 s, later up
-/// to 2 s. After a protocol error, however, libzmq gives up silently: this happens if a frame
+/// The agent's socket: a DEALER for the ROUTER. It reconnects automatically, at the times of
+/// dialler.hpp. After a protocol error, however, libzmq gives up silently: this happens if a frame
 /// exceeds message_max, or if the port is not a ZeroMQ socket. Therefore call reconnect() if the
 /// coordinator has been silent for too long.
 class AgentTransport {
@@ -157,20 +158,20 @@ class AgentTransport {
     std::string server_key;  ///< the coordinator must prove to own this public key
   };
   struct Options {
-    /// "tcp://host:7300", or several addresses of one coordinator, separated by commas. The last
-    /// successful one is tried first; after a quarter of a second, all others are tried in
-    /// parallel. Names are resolved at each attempt. "": addresses are set by use_found().
+    /// "tcp://host:7300", or several addresses of one coordinator, separated by commas. Names are
+    /// resolved at each attempt. "": addresses are set by use_found().
     std::string coordinator;
     std::size_t message_max = 0;  ///< as for the coordinator
     int queue_max = 64;
     std::optional<Encryption> encryption = {};
+    std::optional<LastRoute> last_route = {};  ///< of an earlier process
   };
   /// Fails with Malformed. It is no error if the coordinator cannot be reached; see send().
   static Result<std::unique_ptr<AgentTransport>> open(const Options& options);
   virtual ~AgentTransport() = default;  ///< as for the coordinator
 
   /// Closes the connection, drops queued messages, and connects again. An address from which no
-  /// message has come is tried last.
+  /// message has come is tried last. A far board does not end its pause for this.
   virtual Status reconnect() = 0;
   virtual bool wait(const Waker& waker, Duration timeout) = 0;  ///< as for the coordinator
   virtual bool receive(Received& into) = 0;                     ///< as for the coordinator
@@ -182,6 +183,9 @@ class AgentTransport {
   virtual Traffic traffic() const = 0;
   /// True if there is a connection.
   virtual bool connected() = 0;
+  /// See core/base/far_timers.hpp.
+  virtual bool is_far() const = 0;
+  virtual const std::optional<LastRoute>& last_route() const = 0;
   /// Number of connections that have been established.
   virtual std::uint64_t connections() = 0;
   /// Replaces the addresses that were found before. They are tried before those of the options; an

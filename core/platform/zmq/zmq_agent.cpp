@@ -8,6 +8,7 @@
 
 #include "core/base/endpoint.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/net/dialler.hpp"
 #include "core/platform/net/reach.hpp"
 #include "core/platform/system_error.hpp"
 #include "core/platform/zmq/zmq_authenticator.hpp"
@@ -16,13 +17,6 @@
 namespace signet {
 namespace zeromq {
 
-/// Time for the last successful address before the others are tried as well.
-constexpr Duration kHeadStart = std::chrono::milliseconds(250);
-/// Interval for retrying an address that rejected a connection, because libzmq does not retry then.
-constexpr Duration kRetryRejected = std::chrono::seconds(1);
-/// Addresses that are tried in parallel; further ones follow later.
-constexpr std::size_t kAtOnce = 30;
-constexpr Duration kNextOnes = std::chrono::seconds(10);
 // The first is the longest pause between two attempts.
 constexpr int kRetryMaxMs = 2000, kConnectMaxMs = 3000;
 
@@ -48,31 +42,11 @@ Result<std::vector<Endpoint>> addresses_of(const std::string& text) {
   return addresses;
 }
 
-/// An address with a protocol family. libzmq only tries the first address of a name, and
-/// coordinators often listen in one family only. Therefore a name is tried once for each family.
-struct Route {
-  Endpoint to;
-  bool v6 = false;
-
-  bool operator==(const Route& other) const {
-    return to.text() == other.to.text() && v6 == other.v6;
-  }
-};
-
-std::vector<Route> routes_of(const std::vector<Endpoint>& addresses) {
-  std::vector<Route> routes;
-  for (const Endpoint& address : addresses)
-    for (const bool v6 : {false, true})
-      if (!v6 || is_host_name(address.host)) routes.push_back({address, v6});
-  return routes;
-}
-
 /// A socket that repeatedly tries one route.
 struct Attempt {
   Route route;
   WatchedSocket dealer;
   ConnectionMonitor monitor;
-  bool rejected = false;
 
   void close_at_once() {
     monitor.close_at_once();
@@ -87,29 +61,32 @@ class Agent final : public AgentTransport {
       if (attempt.get() != current_) attempt->close_at_once();
   }
 
-  Status start(const Options& options) {
-    auto addresses = addresses_of(options.coordinator);
-    if (!addresses) return addresses.error();
-    fixed_ = addresses_ = std::move(*addresses);
-    routes_ = routes_of(addresses_);
-    options_ = options;
+  Agent(Options options, std::vector<Endpoint> addresses)
+      : options_(std::move(options)),
+        fixed_(addresses),
+        addresses_(std::move(addresses)),
+        dialler_(addresses_, options_.last_route, own_networks(), steady_now()) {}
+
+  Status start() {
     if (const int failed = error_of([&] { context_.emplace(1); }); failed != 0)
-      return system_error(failed, options.coordinator, "no sockets");
-    return reconnect_now();
+      return system_error(failed, options_.coordinator, "no sockets");
+    return dial();
   }
 
   Status reconnect() override {
-    // The address accepted a connection, but sent no messages.
-    if (current_ != nullptr && !heard_) prefer(current_->route, false);
-    return reconnect_now();
+    dialler_.restart(steady_now());
+    return dial();
   }
 
   bool wait(const Waker& waker, Duration timeout) override {
     sockets_.clear();
     if (current_ != nullptr) sockets_.push_back(&current_->dealer);
     for (auto& attempt : attempts_) sockets_.push_back(&attempt->monitor.socket());
-    const Duration others = others_at_ == kNever ? timeout : others_at_ - steady_now();
-    wait_for(sockets_, waker, std::min(timeout, std::max(others, Duration::zero())));
+    if (const Instant due = dialler_.due(); due != kNever) {
+      const Instant now = steady_now();
+      timeout = std::min(timeout, std::max(due, now) - now);
+    }
+    wait_for(sockets_, waker, timeout);
     if (look_anyway_.due()) {
       look_at_all();
     } else {
@@ -120,25 +97,30 @@ class Agent final : public AgentTransport {
 
   bool receive(Received& into) override {
     if (current_ == nullptr || !current_->dealer.take(false, into, traffic_)) return false;
-    if (!std::exchange(heard_, true)) prefer(current_->route, true);
+    dialler_.heard();
     return true;
   }
 
   bool send(const std::vector<Bytes>& frames) override {
-    if (!connected_) look_at_all();
+    if (!dialler_.is_connected()) look_at_all();
     const bool sent = current_ != nullptr && send_message(current_->dealer.use(), nullptr, frames);
     traffic_.sent += sent ? wire_size(frames, frame_extra()) : 0;
     traffic_.lost += sent ? 0 : 1;
-    if (!sent) try_again();
-    return sent;
+    if (sent) return true;
+    dialler_.retry(steady_now());
+    std::ignore = dial();
+    return false;
   }
 
   Traffic traffic() const override { return traffic_; }
 
   bool connected() override {
     look_at_connections();
-    return connected_;
+    return dialler_.is_connected();
   }
+
+  bool is_far() const override { return dialler_.is_far(); }
+  const std::optional<LastRoute>& last_route() const override { return dialler_.last(); }
 
   std::uint64_t connections() override {
     look_at_connections();
@@ -156,8 +138,8 @@ class Agent final : public AgentTransport {
     const bool same = std::ranges::equal(now, addresses_, {}, &Endpoint::text, &Endpoint::text);
     if (same || connected()) return {};
     addresses_ = std::move(now);
-    routes_ = routes_of(addresses_);
-    return reconnect_now();
+    dialler_.use_addresses(steady_now(), addresses_);
+    return dial();
   }
 
   Trouble trouble() override {
@@ -168,49 +150,29 @@ class Agent final : public AgentTransport {
  private:
   std::size_t frame_extra() const { return options_.encryption ? kCurveBytes : 0; }
 
-  /// Moves `route` to the front or the end of the order.
-  void prefer(const Route& route, bool first) {
-    const auto at = std::ranges::find(routes_, route);
-    if (at == routes_.end()) return;
-    if (first) {
-      std::rotate(routes_.begin(), at, at + 1);
-    } else {
-      std::rotate(at, at + 1, routes_.end());
+  /// Opens and closes the attempts that are due. Returns the first error.
+  Status dial() {
+    const Instant due = dialler_.due();
+    if (due == kNever || steady_now() < due) return {};
+    Status result;
+    for (const auto& [route, opens] : dialler_.step(steady_now(), own_networks())) {
+      if (!opens) {
+        close(route);
+      } else if (auto opened = attempt(route); !opened) {
+        dialler_.failed(steady_now(), route, Dialler::Failure::Rejected);
+        if (result) result = std::move(opened);
+      }
     }
+    return result;
   }
 
-  Status reconnect_now() {
-    for (auto& attempt : attempts_) attempt->close_at_once();
-    attempts_.clear();
-    current_ = nullptr;
-    connected_ = heard_ = false;
-    connecting_since_ = steady_now();
-    others_at_ = routes_.size() > 1 ? connecting_since_ + kHeadStart : kNever;
-    if (routes_.empty()) return {};
-    return attempt(routes_.front());
-  }
-
-  /// Tries all other routes in parallel.
-  void try_others() {
-    others_at_ = kNever;
-    for (const Route& route : routes_) {
-      const auto tried = [&route](const auto& attempt) { return attempt->route == route; };
-      if (attempts_.size() < kAtOnce && std::ranges::none_of(attempts_, tried))
-        std::ignore = attempt(route);  // the address is valid; only the system can refuse
-    }
-  }
-
-  /// Repeats attempts that libzmq has given up.
-  void try_again() {
-    if (connected_) return;
-    const Duration since = steady_now() - connecting_since_;
-    const bool rejected = std::ranges::any_of(attempts_, [](const auto& a) { return a->rejected; });
-    if (routes_.size() > kAtOnce && since >= kNextOnes) {
-      std::rotate(routes_.begin(), routes_.begin() + kAtOnce, routes_.end());
-    } else if (!rejected || since < kRetryRejected) {
-      return;
-    }
-    std::ignore = reconnect_now();
+  void close(const Route& route) {
+    const auto found =
+        std::ranges::find_if(attempts_, [&route](const auto& one) { return one->route == route; });
+    if (found == attempts_.end()) return;
+    if (found->get() == current_) current_ = nullptr;
+    (*found)->close_at_once();
+    attempts_.erase(found);
   }
 
   /// Also checks sockets whose descriptor has not signalled anything.
@@ -220,56 +182,54 @@ class Agent final : public AgentTransport {
   }
 
   void look_at_connections() {
-    for (std::size_t i = 0; i < attempts_.size(); ++i) {
-      Attempt& attempt = *attempts_[i];
-      for (auto news = attempt.monitor.next(); news != ConnectionMonitor::News::Nothing;
-           news = attempt.monitor.next()) {
-        take_news(attempt, news);
-        if (connected_ && &attempt == current_ && attempts_.size() > 1) {
-          keep_only(attempt);
-          i = 0;
-        }
-      }
-    }
-    if (!connected_ && steady_now() >= others_at_) try_others();
+    while (take_news()) std::ignore = dial();
+    std::ignore = dial();  // the addresses are valid; only the system can refuse
+  }
+
+  /// Takes one event, because the dialler may close any attempt after it. False if there is none.
+  bool take_news() {
+    return std::ranges::any_of(attempts_, [this](const auto& attempt) {
+      const auto news = attempt->monitor.next();
+      take_news(*attempt, news);
+      return news != ConnectionMonitor::News::Nothing;
+    });
   }
 
   void take_news(Attempt& attempt, ConnectionMonitor::News news) {
     using News = ConnectionMonitor::News;
+    using Stage = ConnectionMonitor::Stage;
+    const auto fail = [&](Dialler::Failure failure, Trouble trouble) {
+      if (trouble != Trouble::None) trouble_ = trouble;
+      dialler_.failed(steady_now(), attempt.route, failure);
+    };
     switch (news) {
       case News::Connected: return use_connection(attempt);
       case News::Lost:
-        if (&attempt != current_) return;
-        if (connected_) connecting_since_ = steady_now();
-        connected_ = false;
-        if (routes_.size() > 1) others_at_ = connecting_since_ + kHeadStart;
+        if (&attempt == current_) dialler_.lost(steady_now());
         return;
-      case News::Denied: trouble_ = Trouble::Denied; break;
-      case News::NoCommonGround: trouble_ = Trouble::NoCommonGround; break;
-      case News::Silent: trouble_ = Trouble::Silent; return;
+      case News::Denied: return fail(Dialler::Failure::Rejected, Trouble::Denied);
+      case News::NoCommonGround: return fail(Dialler::Failure::Rejected, Trouble::NoCommonGround);
+      case News::Silent: return fail(Dialler::Failure::NoAnswer, Trouble::Silent);
       case News::Failed:
+        // It takes several closed handshakes to tell a wrong key from a restart.
+        if (attempt.monitor.failed_at() == Stage::Accepted) return;
+        return fail(
+            attempt.monitor.failed_at() == Stage::Resolving && is_host_name(attempt.route.to.host)
+                ? Dialler::Failure::UnknownName
+                : Dialler::Failure::NoAnswer,
+            Trouble::None);
       case News::Closed:
       case News::Nothing: return;
     }
-    attempt.rejected = true;
   }
 
   void use_connection(Attempt& attempt) {
-    const bool another = current_ != &attempt;
-    current_ = &attempt;
-    connected_ = true;
+    const std::string& host = attempt.route.to.host;
+    dialler_.connected(attempt.route, is_host_name(host) ? attempt.monitor.peer() : host);
     trouble_ = Trouble::None;  // from other addresses, or earlier attempts
-    others_at_ = kNever;
     ++connections_;
-    if (!another) return;
-    heard_ = false;
-    attempt.dealer.pending();  // resets the descriptor; no message has come yet
-  }
-
-  void keep_only(const Attempt& one) {
-    for (auto& attempt : attempts_)
-      if (attempt.get() != &one) attempt->close_at_once();
-    std::erase_if(attempts_, [&one](const auto& attempt) { return attempt.get() != &one; });
+    // Resets the descriptor; no message has come yet.
+    if (std::exchange(current_, &attempt) != &attempt) attempt.dealer.pending();
   }
 
   /// libzmq resolves names on its I/O thread, which can take many seconds without a name server.
@@ -315,16 +275,13 @@ class Agent final : public AgentTransport {
 
   Options options_;
   std::vector<Endpoint> fixed_, addresses_;  // those of the options; these and the found ones
-  std::vector<Route> routes_;                // for addresses_, in the order of attempts
+  Dialler dialler_;
   std::optional<zmq::context_t> context_;
   std::map<std::pair<std::string, bool>, zmq::context_t> name_contexts_;  // by host and family
   std::vector<std::unique_ptr<Attempt>> attempts_;
   Attempt* current_ = nullptr;           // the attempt with the current or last connection
   std::vector<WatchedSocket*> sockets_;  // for wait()
   std::uint64_t dealers_ = 0, connections_ = 0;
-  bool connected_ = false;
-  bool heard_ = false;  // a message has come over the current connection
-  Instant connecting_since_{}, others_at_ = kNever;
   Trouble trouble_ = Trouble::None;
   NowAndThen look_anyway_;
   Traffic traffic_;
@@ -334,8 +291,10 @@ class Agent final : public AgentTransport {
 
 Result<std::unique_ptr<AgentTransport>> AgentTransport::open(const Options& options) {
   SIGNET_CHECK(options.message_max > 0 && options.queue_max > 0, "a transport must have limits");
-  auto transport = std::make_unique<zeromq::Agent>();
-  if (auto started = transport->start(options); !started) return started.error();
+  auto addresses = zeromq::addresses_of(options.coordinator);
+  if (!addresses) return addresses.error();
+  auto transport = std::make_unique<zeromq::Agent>(options, *std::move(addresses));
+  if (auto started = transport->start(); !started) return started.error();
   return std::unique_ptr<AgentTransport>(std::move(transport));
 }
 

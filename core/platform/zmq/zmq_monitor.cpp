@@ -1,7 +1,11 @@
 #include "core/platform/zmq/zmq_monitor.hpp"
 
+#include <array>
 #include <cstring>
 #include <utility>
+
+#include <netdb.h>
+#include <sys/socket.h>
 
 #include "core/platform/clock.hpp"
 
@@ -15,6 +19,17 @@ constexpr int kConnectionEvents =
 // number in a row means that the keys differ: a coordinator that ends also closes connections, but
 // accepts no new ones.
 constexpr unsigned kClosedByKey = 3;
+
+/// "" if the descriptor is closed by now.
+std::string ip_address_of_peer(int descriptor) {
+  sockaddr_storage peer = {};
+  socklen_t size = sizeof peer;
+  auto* address = reinterpret_cast<sockaddr*>(&peer);
+  std::array<char, NI_MAXHOST> text{};
+  if (::getpeername(descriptor, address, &size) == 0)
+    ::getnameinfo(address, size, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
+  return text.data();
+}
 
 void ConnectionMonitor::open(zmq::context_t& context, zmq::socket_t& socket,
                              const std::string& name) {
@@ -47,16 +62,28 @@ ConnectionMonitor::News ConnectionMonitor::next() {
   while (events_.pending() && take_part(events_.use(), part)) {
     std::uint16_t event = 0;
     if (part.size() >= sizeof event) std::memcpy(&event, part.data(), sizeof event);
+    std::int32_t value = -1;
+    if (part.size() >= sizeof event + sizeof value)
+      std::memcpy(&value, part.data<char>() + sizeof event, sizeof value);
     while (part.more() && take_part(events_.use(), part)) {
     }
     switch (event) {
-      case ZMQ_EVENT_CONNECTED: reached_ = steady_now(); break;
-      case ZMQ_EVENT_CLOSED: closed_ = 0; break;  // no connection was accepted
+      case ZMQ_EVENT_CONNECTED:
+        reached_ = steady_now();
+        peer_ = ip_address_of_peer(value);
+        stage_ = Stage::Accepted;
+        break;
+      case ZMQ_EVENT_CLOSED:  // no connection was accepted
+        closed_ = 0;
+        stage_ = Stage::Connecting;
+        break;
       case ZMQ_EVENT_HANDSHAKE_SUCCEEDED: closed_ = 0; return News::Connected;
       case ZMQ_EVENT_HANDSHAKE_FAILED_AUTH: return News::Denied;
       case ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL: return News::NoCommonGround;
       case ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL: return after_handshake_failed();
-      case ZMQ_EVENT_CONNECT_RETRIED: return News::Failed;
+      case ZMQ_EVENT_CONNECT_RETRIED:
+        failed_at_ = std::exchange(stage_, Stage::Resolving);
+        return News::Failed;
       case ZMQ_EVENT_DISCONNECTED: return News::Lost;
       default: break;
     }

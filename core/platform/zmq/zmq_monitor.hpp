@@ -34,10 +34,23 @@ class ConnectionMonitor {
   News next();
   WatchedSocket& socket() { return events_; }
 
+  /// How far the last try has come.
+  enum class Stage {
+    Resolving,  ///< the name was not found, or the machine lacks its family
+    Connecting,
+    Accepted,
+  };
+  /// After News::Failed.
+  Stage failed_at() const { return failed_at_; }
+  /// The IP address of the last TCP connection; "" if that was closed at once.
+  const std::string& peer() const { return peer_; }
+
  private:
   News after_handshake_failed();
 
   WatchedSocket events_;
+  std::string peer_;
+  Stage stage_ = Stage::Resolving, failed_at_ = Stage::Resolving;
   void* watched_ = nullptr;  // libzmq's handle of the socket
   Instant reached_{};        // time of the last TCP connection
   unsigned closed_ = 0;      // handshakes in a row that the other side closed

@@ -49,12 +49,13 @@ void set_common_options(zmq::socket_t& socket, std::size_t message_max, int queu
   socket.set(opt::linger, kLastWords);
   socket.set(opt::ipv6, true);
   socket.set(opt::handshake_ivl, 10'000);
-  // TCP detects a dead connection within a minute, even if no acknowledgement is pending. ZMTP
+  // TCP gives up a minute after a message that is not acknowledged. Its probes begin only after the
+  // longest silence of an idle board, so that a working connection carries none. ZMTP
   // heartbeats are not used: libzmq 4.3.4 aborts (assertion !_io_error) if one is due on a
   // connection that broke while received messages were waiting.
   socket.set(opt::tcp_maxrt, 60'000);
   socket.set(opt::tcp_keepalive, 1);
-  socket.set(opt::tcp_keepalive_idle, 30);  // seconds
+  socket.set(opt::tcp_keepalive_idle, 300);  // seconds
   socket.set(opt::tcp_keepalive_intvl, 10);
   socket.set(opt::tcp_keepalive_cnt, 3);
   socket.set(opt::reconnect_ivl, 200);

@@ -108,6 +108,30 @@ TEST_CASE("a download continues after a reconnection, at once and in smaller pie
   CHECK((client.next_request(kStart) == ModelRequest{5, 4, 8192}));
 }
 
+TEST_CASE("no piece of a model is requested twice on a slow link", "[agent][offers]") {
+  const std::uint64_t bytes_a_second = GENERATE(600U, 1200U, 6250U), bytes = 200'000;
+  OfferClient client;
+  client.set_offers({offer_of(5, bytes)});
+  for (Instant now = kStart; !client.take_fetched();) {
+    const ModelRequest request = client.next_request(now).value();
+    const std::uint64_t size = std::min<std::uint64_t>(request.bytes_max, bytes - request.offset);
+    now += seconds(2 + size / bytes_a_second);
+    REQUIRE_FALSE(client.next_request(now));
+    client.add_chunk(now, {5, request.offset, Bytes(static_cast<std::size_t>(size))});
+  }
+}
+
+TEST_CASE("the first piece of a model is small, because its header may suffice",
+          "[agent][offers]") {
+  OfferClient client;
+  for (std::uint64_t id = 1; id < 6; ++id) {
+    client.set_offers({offer_of(id)});
+    CHECK(client.next_request(kStart).value().bytes_max == PieceSize::kFirst);
+    client.add_chunk(kStart, {id, 0, Bytes(4)});
+    decline(client, id);
+  }
+}
+
 TEST_CASE("a file that is cut off, or withdrawn, is not considered", "[agent][offers]") {
   OfferClient client;
   client.set_offers({offer_of(5, 10)});

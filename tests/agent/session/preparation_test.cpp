@@ -36,7 +36,7 @@ TEST_CASE("an idle agent and its coordinator exchange less than 1 MB a day", "[a
   f.refuse(RefusalReason::NotBegun);
   std::size_t bytes = 0;
   for (const Instant end = f.now + std::chrono::hours(24); f.now < end;) {
-    // After 30 s of silence, both sides would send keep-alive probes.
+    // A coordinator expects this, unless the heartbeat announces more.
     REQUIRE(f.session().deadline() - f.now < std::chrono::seconds(30));
     f.now = f.session().deadline();
     f.step(TimePassed{});
@@ -58,7 +58,7 @@ TEST_CASE("an idle agent says hello to a coordinator that answers its heartbeat"
   CHECK(f.count_sent<Heartbeat>() == 1);
   const Instant due = f.session().deadline();
   f.pass(std::chrono::seconds(2));
-  f.refuse(RefusalReason::NotBegun);  // Older coordinators repeat it.
+  f.refuse(RefusalReason::NotBegun);  // the answer to a repeated hello
   CHECK(f.session().deadline() == due);
   f.pass(due - f.now);
   REQUIRE(f.count_sent<Heartbeat>() == 1);

@@ -95,6 +95,7 @@ class SessionFixture {
   std::optional<Measure> portion;         ///< that is being judged
   SharedTensors tensors;                  ///< that the trainer has
   std::optional<CollectTensors> collecting;
+  std::vector<KeepStart> kept;
 
   void step(const AgentEvent& event) {
     actions.clear();
@@ -166,11 +167,12 @@ class SessionFixture {
   }
 
   // What the board does.
-  void load() {
+  void load(std::shared_ptr<const Bytes> constants = nullptr) {
     DataLoaded loaded;
     loaded.summary = {120, std::vector<double>(6, 1), std::vector<double>(6, 2)};
     loaded.summary.held_out = held_out;
     loaded.initial_parameters = other.initial();
+    loaded.constants = std::move(constants);
     step(loaded);
   }
   void trained(bool finite = true) {
@@ -286,6 +288,7 @@ class SessionFixture {
   }
   void look_at(const UseTensors& action) { tensors = action.tensors; }
   void look_at(const CollectTensors& action) { collecting = action; }
+  void look_at(const KeepStart& action) { kept.push_back(action); }
   void look_at(const Note& action) {
     if (action.level == NoteLevel::Warning) warnings.push_back(action.text);
   }

@@ -24,13 +24,14 @@ ExternalTensors naming_constants(ExternalTensors tensors) {
 /// The session of an external model with held-out samples; in round 0, with its vote sent.
 class ExchangingSession : public test::SessionFixture {
  public:
-  explicit ExchangingSession(std::optional<ExternalTensors> start = tensors_with_mean(0)) {
+  explicit ExchangingSession(std::optional<ExternalTensors> start = tensors_with_mean(0),
+                             std::shared_ptr<const Bytes> constants = nullptr) {
     job_text = "name = 'mine'\n[model]\ntype = 'external'\nparameters = 21\n";
     holdout = 0.25;
     held_out = 50;
     step(TimePassed{});
     welcome(0, false);
-    load();
+    load(std::move(constants));
     Welcome begun;
     begun.run = run;
     begun.job = job_text;
@@ -105,6 +106,45 @@ TEST_CASE("an agent downloads the constants once, and trains only with them", "[
   agent.trained();
   agent.join_again();
   CHECK_FALSE(agent.session().exchange().lacks_constants());
+}
+
+TEST_CASE("an agent keeps the constants for the next run of its job", "[agent][session]") {
+  const ExternalTensors start = naming_constants(tensors_with_mean(0));
+  ExchangingSession first(start);
+  first.hear_constants();
+  REQUIRE(first.kept.size() == 1);
+  const ExchangingSession next(start, first.kept[0].constants);
+  CHECK(next.last_sent<Vote>() != nullptr);
+  CHECK(next.tensors->state == first.tensors->state);
+  CHECK(next.kept.empty());
+
+  Bytes damaged = constants_file();
+  damaged.back() ^= std::byte{1};
+  CHECK(ExchangingSession(start, std::make_shared<const Bytes>(damaged)).last_sent<FileRequest>() !=
+        nullptr);
+}
+
+TEST_CASE("an agent asks once for an external starting model on a slow link, and keeps it",
+          "[agent][session]") {
+  test::SessionFixture agent;
+  agent.job_text = "name = 'mine'\n[model]\ntype = 'external'\nparameters = 21\n";
+  const Replica given(std::vector<float>(test::kAgentDimension, 0.5F), RoundId{0});
+  agent.step(TimePassed{});
+  agent.welcome(0, false);
+  agent.load();
+  Welcome begun;
+  begun.run = agent.run;
+  begun.job = agent.job_text;
+  begun.begun = true;
+  begun.digest = given.digest();
+  agent.hear(begun);
+  CHECK(agent.count_sent<CatchUpRequest>() == 1);
+  agent.pass(std::chrono::seconds(9));
+  CHECK(agent.count_sent<CatchUpRequest>() == 0);
+  agent.hear(
+      SnapshotChunk{agent.run, {0}, given.digest(), 0, 1, std::as_bytes(given.parameters())});
+  REQUIRE(agent.kept.size() == 1);
+  CHECK(std::ranges::equal(*agent.kept[0].parameters, given.parameters()));
 }
 
 TEST_CASE("an evaluation waits for the constants that a merge has added", "[agent][session]") {

@@ -7,6 +7,7 @@
 #include "coordinator/control/saved_deployments.hpp"
 #include "coordinator/deployment/task_label.hpp"
 #include "coordinator/deployment/withholding.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/base/json.hpp"
 #include "core/base/text.hpp"
 #include "core/predict/evaluation/verdict.hpp"
@@ -294,6 +295,33 @@ TEST_CASE("a job's health names the boards that do not get its models", "[deploy
   CHECK(fleet.problems().empty());
   fleet.answer("c", OfferOutcome::Declined, 0);
   CHECK(fleet.problems() == "no model: 'c'");
+}
+
+TEST_CASE("a far board is not missing before its next attempt is due", "[deployments]") {
+  GoodFleet fleet;
+  CHECK(fleet.hello("a", {.is_far = true}, true));
+  CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
+  Duration patience = kFarReturn;
+  SECTION("it has lost its connection") {
+    patience += Connection::kSilence;
+  }
+  SECTION("the coordinator has slept") {
+    fleet.now += std::chrono::hours(9);
+    fleet.connections.wake(fleet.now);
+  }
+  SECTION("the coordinator has restarted") {
+    fleet.connections = {};
+    fleet.connections.wake(fleet.now);
+  }
+  fleet.connections.close("a");
+  fleet.now += patience - std::chrono::seconds(1);
+  for (const char* board : {"b", "c"}) fleet.greet(board, board);
+  CHECK(fleet.remedies().empty());
+  CHECK(fleet.health().text.ends_with("expected to reconnect within minutes: 'a'"));
+  fleet.connections.close("b");
+  CHECK(fleet.health().missing == Names{"b"});
+  fleet.now += std::chrono::seconds(1);
+  CHECK((fleet.health().missing == Names{"a", "b"}));
 }
 
 /// Its boards are offered a good run each night, and the job is overdue after two days.

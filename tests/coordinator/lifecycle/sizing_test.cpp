@@ -7,6 +7,7 @@
 #include "coordinator/lifecycle/lifecycle.hpp"
 #include "coordinator/roster/roster.hpp"
 #include "coordinator/round/file_server.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/job/open_sizes.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/support/catch.hpp"
@@ -84,6 +85,50 @@ TEST_CASE("boards wait without a run until they are gone or silent", "[coordinat
   CHECK(fleet.connected() == std::vector<std::string>{"cellar"});
   fleet.now += Connection::kSilence;
   CHECK(fleet.connected().empty());
+}
+
+TEST_CASE("an idle board may be as quiet as it announces, within a limit",
+          "[coordinator][lifecycle]") {
+  const auto [quiet_s, gone_after_s] =
+      GENERATE(table<int, int>({{0, 75}, {220, 265}, {9999, 335}}));
+  Fleet fleet;
+  fleet.hello("attic");
+  CHECK(std::chrono::seconds(std::get<Refuse>(fleet.sent.back().second).quiet_max_s) >=
+        kFarHeartbeat);
+  Heartbeat heartbeat{{}, {}, Activity::Waiting};
+  heartbeat.quiet_s = static_cast<std::uint16_t>(quiet_s);
+  fleet.step(PeerMessage{"attic", heartbeat});
+  CHECK(fleet.sent.empty());
+  fleet.now += std::chrono::seconds(gone_after_s - 1);
+  CHECK(fleet.connected().size() == 1);
+  fleet.now += std::chrono::seconds(1);
+  CHECK(fleet.connected().empty());
+}
+
+TEST_CASE("a run keeps its machine awake for far boards, and warns if it cannot wait for them",
+          "[coordinator][lifecycle]") {
+  const bool is_far = GENERATE(false, true), is_hasty = GENERATE(false, true);
+  Fleet fleet;
+  fleet.deployments.hello("attic", {.is_far = is_far}, true);
+  fleet.deployments.add_run(
+      {.job = "open", .run = {1}, .boards = {{"attic", {}}}, .joined = {"attic"}}, true);
+  Job job = open_job();
+  REQUIRE(job.round.wait >= kFarReturn);
+  if (is_hasty) job.round.wait = kFarReturn - std::chrono::seconds(1);
+  fleet.life.start(0);
+  fleet.life.opened(2, job, {}, nullptr);
+  const auto wait = [&fleet](Duration time) {
+    for (const Instant end = fleet.now + time; fleet.now < end; fleet.step(TimePassed{}))
+      fleet.now += std::chrono::seconds(1);
+  };
+  wait(std::chrono::seconds(280));
+  CHECK(fleet.logged("round.wait_s is too short for 'attic'") == (is_far && is_hasty));
+  CHECK(fleet.life.needs_machine_awake() == is_far);
+  fleet.life.wake(fleet.now, std::chrono::hours(1));
+  wait(std::chrono::seconds(280));
+  CHECK(fleet.result.has_value() == !is_far);
+  wait(std::chrono::seconds(20));
+  CHECK(fleet.result.has_value());
 }
 
 TEST_CASE("an idle coordinator refuses an older agent, and offers it no models",

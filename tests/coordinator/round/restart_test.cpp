@@ -1,3 +1,5 @@
+#include "coordinator/round/member_marks.hpp"
+#include "core/base/far_timers.hpp"
 #include "tests/coordinator/round/round_fixture.hpp"
 
 namespace signet {
@@ -63,6 +65,68 @@ TEST_CASE("an agent that does not return after a restart is given up after the c
     fixture.vote("bob");
     CHECK(fixture.open() == RoundId{7});
   }
+}
+
+TEST_CASE("after the coordinator's absence the open round waits for far boards",
+          "[coordinator][round]") {
+  const bool is_far = GENERATE(false, true), returns = GENERATE(false, true);
+  auto fixture = std::make_unique<RoundFixture>(test::round_job(2));
+  const auto join_bob = [&] {
+    for (const bool ready : {false, true}) {
+      Hello hello = RoundFixture::hello_of("bob", ready);
+      hello.far = is_far;
+      fixture->tell(RoundFixture::peer_of("bob"), hello);
+    }
+  };
+  fixture->join("ada");
+  join_bob();
+  SECTION("a restart") {
+    RunState state = restarted_state(5, {"ada", "bob"});
+    state.agents[0].id = fixture->member("ada").id;
+    state.agents[1].id = fixture->member("bob").id;
+    state.marks = pack_marks(fixture->machine().roster());
+    fixture = std::make_unique<RoundFixture>(test::round_job(2), std::move(state));
+  }
+  SECTION("a sleep, in which the clock stands still") {
+    fixture->step(Slept{std::chrono::minutes(5)});
+  }
+  SECTION("a failure of its network") {
+    fixture->pass(std::chrono::minutes(4));
+  }
+  const RoundId open = fixture->open();
+  fixture->join("ada");
+  fixture->vote("ada");
+  const auto wait = [&fixture](Duration time) {
+    for (const Instant end = fixture->now + time; fixture->now < end; fixture->beat("ada"))
+      fixture->pass(std::chrono::seconds(1));
+  };
+  wait(kFarReturn - std::chrono::seconds(1));
+  REQUIRE((fixture->open() == open) == is_far);
+  if (!is_far) return;
+  if (returns) {
+    join_bob();
+    fixture->vote("bob");
+  } else {
+    wait(std::chrono::seconds(1));
+  }
+  CHECK(fixture->open() == open.next());
+  CHECK(fixture->reports.back().voters == (returns ? 2 : 1));
+}
+
+TEST_CASE("a far board that is lost alone does not hold up the run", "[coordinator][round]") {
+  RoundFixture fixture(test::round_job(2));
+  fixture.join("ada");
+  Hello hello = RoundFixture::hello_of("bob", true);
+  hello.far = true;
+  fixture.tell(RoundFixture::peer_of("bob"), hello);
+  fixture.step(Slept{std::chrono::seconds(6)});
+  for (int i = 0; i < 30; ++i) {
+    fixture.pass(std::chrono::seconds(1));
+    fixture.beat("ada");
+  }
+  fixture.join("ada");
+  fixture.vote("ada");
+  CHECK(fixture.open() == RoundId{1});
 }
 
 TEST_CASE("an agent that was not there before a restart is not waited for",

@@ -1,0 +1,34 @@
+#include "agent/session/idle_pace.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/far_timers.hpp"
+
+namespace signet {
+
+Duration IdlePace::interval() const {
+  if (!is_far_) return kNear;
+  return std::max(kNear, std::min(allowed_, kFarHeartbeat / (1U << halvings_)));
+}
+
+void IdlePace::begin(Instant now, Duration allowed) {
+  allowed_ = allowed;
+  spoken_ = now;
+  may_fail_until_ = Instant::min();
+  if (now < std::exchange(blames_nat_until_, Instant::min()) && interval() > kNear) ++halvings_;
+}
+
+Duration IdlePace::speak(Instant now) {
+  if (now - std::exchange(spoken_, now) >= interval()) may_fail_until_ = now + kTcpGivesUp;
+  return interval();
+}
+
+void IdlePace::lose_connection(Instant now) {
+  // A coordinator that answers later was away.
+  constexpr Duration kReturnsAtOnce = std::chrono::seconds(15);
+  if (now < std::exchange(may_fail_until_, Instant::min()))
+    blames_nat_until_ = now + kReturnsAtOnce;
+}
+
+}  // namespace signet

@@ -1,0 +1,96 @@
+// When an agent tries which address of its coordinator. An *attempt* is a socket for one route,
+// which tries again by itself, after two seconds at most, until it is closed.
+//
+// A near board keeps an attempt open for each route. A far one (core/base/far_timers.hpp) does so
+// only for some seconds, and then *pauses*: each attempt is closed when it fails, and the pauses
+// between the attempts grow. docs/rules.md has the rules.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "core/platform/net/own_networks.hpp"
+#include "core/platform/net/route.hpp"
+
+namespace signet {
+
+/// A state machine without I/O or clock. Call step() at due(), which any event may change.
+class Dialler {
+ public:
+  /// Attempts that are open in parallel; further ones follow later.
+  static constexpr std::size_t kAtOnce = 30;
+
+  struct Order {
+    Route route;
+    bool opens = false;  ///< otherwise its attempt is closed
+
+    bool operator==(const Order&) const = default;
+  };
+  enum class Failure {
+    UnknownName,
+    NoAnswer,
+    Rejected,  ///< the socket does not try again
+  };
+
+  /// `last` counts only while its address is among those in use.
+  Dialler(const std::vector<Endpoint>& addresses, std::optional<LastRoute> last,
+          OwnNetworks networks, Instant now);
+
+  /// Returns what to do, in this order.
+  std::vector<Order> step(Instant now, OwnNetworks networks);
+  Instant due() const;
+
+  /// Replaces the addresses, and tries them at once. There must be no connection.
+  void use_addresses(Instant now, const std::vector<Endpoint>& addresses);
+  /// `peer` is the IP address; "" if the connection has ended already.
+  void connected(const Route& route, const std::string& peer);
+  /// A message has arrived over the connection.
+  void heard();
+  void lost(Instant now);
+  void failed(Instant now, const Route& route, Failure failure);
+  /// Closes the connection or the attempts, and begins again. It does not end a pause.
+  void restart(Instant now);
+  /// A message is waiting, so the attempts that do not try again by themselves are repeated.
+  void retry(Instant now);
+
+  bool is_connected() const { return is_connected_; }
+  /// The last connection decides. Before the first one, the numeric addresses do, or else names.
+  bool is_far() const;
+  const std::optional<LastRoute>& last() const { return last_; }
+
+ private:
+  struct Line {
+    Route route;
+    bool is_wanted = false, is_rejected = false;
+    std::optional<Instant> opened = {};
+    Instant not_before = Instant::min();
+  };
+
+  Line* find(const Route& route);
+  bool is_last(const Line& line) const { return last_ && last_->route == line.route; }
+  void prefer(const Route& route, bool first);
+  void close(Line& line);
+  void close_all();
+  void begin_absence(Instant now);
+  void begin_attempts(Instant now);
+  void give_head_start(Instant now);
+  void want_all();
+  void look_at_pause(Instant now, bool has_moved);
+  void end_pause(Instant now);
+
+  std::vector<Line> lines_;  // in the order of attempts
+  std::optional<LastRoute> last_;
+  std::optional<LastRoute> current_;  // of the present or the last connection
+  OwnNetworks networks_;
+  std::vector<Order> orders_;
+  bool is_connected_ = false, is_heard_ = false, pauses_ = false;
+  Instant step_at_ = Instant::min();
+  Instant away_since_{}, trying_since_{};
+  Instant others_at_ = kNever;              // the end of the first route's head start
+  Instant pause_ends_{}, all_routes_at_{};  // while pauses_
+};
+
+}  // namespace signet
