@@ -46,7 +46,6 @@ std::string state_text(const ModelAnswer& model) {
     case ModelState::NoFiles: return "saves no models";
     case ModelState::HeldBack: return "run " + model.offered + " is held back";
     case ModelState::Current:
-    case ModelState::Unchecked:
     case ModelState::Private: break;
   }
   return to_string(model.state);
@@ -166,10 +165,9 @@ std::string models_table(std::span<const BoardModelsAnswer> boards, const TextLa
 
 std::string offer_summary(std::span<const BoardModelsAnswer> boards, const std::string& id) {
   const std::map<ModelState, std::string> labels{
-      {ModelState::Current, "in use on"},        {ModelState::Unchecked, "in use on"},
-      {ModelState::Declined, "declined by"},     {ModelState::Failed, "not yet taken by"},
-      {ModelState::Pending, "still offered to"}, {ModelState::HeldBack, "held back from"},
-      {ModelState::Private, "received by"}};
+      {ModelState::Current, "in use on"},       {ModelState::Declined, "declined by"},
+      {ModelState::Failed, "not yet taken by"}, {ModelState::Pending, "still offered to"},
+      {ModelState::HeldBack, "held back from"}, {ModelState::Private, "received by"}};
   std::map<std::string, std::vector<std::string>> names;
   for (const BoardModelsAnswer& board : boards)
     for (const ModelAnswer& model : board.models)

@@ -195,6 +195,16 @@ std::string result_json(const RunResult& run, bool is_good) {
                      number(run.traffic.down));
 }
 
+/// The boards decide after the end of a run, so the coordinator is asked again.
+bool is_declined(const Asked& asked, const RunResult& run) {
+  const auto coordinator = connect_to(asked);
+  const auto status =
+      coordinator ? coordinator->ask(status_question(), read_status) : coordinator.error();
+  return status && std::ranges::any_of(status->jobs, [&run](const JobHealth& job) {
+           return job.name == run.job && job.deployed_run == run.id && job.good_run != run.id;
+         });
+}
+
 std::string false_alarms_of(const RunResult& run) {
   return false_alarms_text(run.false_alarms, run.adapted.known(), run.is_of_faults);
 }
@@ -282,16 +292,20 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const std::string id = std::to_string(number);
   auto ended = await_end(briefly, id);
   if (!ended) return answer_failed(ended.error());
-  const ExitCode code = code_of(*ended);
-  const bool is_good = code == ExitCode::Done && !ended->result.awaits_faults;
+  const bool was_offered = code_of(*ended) == ExitCode::Done && !ended->result.awaits_faults;
   // A board's decision brings its report of alarms, so the health is asked for afterwards.
   const std::vector<BoardModelsAnswer> boards = await_boards(briefly, id);
   ended->result.traffic = latest_traffic(briefly, ended->result);
+  const bool declined = was_offered && is_declined(briefly, ended->result);
+  const bool is_good = was_offered && !declined;
+  const ExitCode code = declined ? ExitCode::RunUseless : code_of(*ended);
+  const std::string ending =
+      declined ? "is done, but the boards have declined its model" : ending_text(*ended, boards);
   const std::string offer =
-      is_good ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
+      was_offered ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
   const ExitCode shown = show_answer(
       asked.json ? result_json(ended->result, is_good)
-                 : fitted(fmt::format("run {} {}\n{}{}", id, ending_text(*ended, boards), offer,
+                 : fitted(fmt::format("run {} {}\n{}{}", id, ending, offer,
                                       closing_lines(briefly, ended->result, boards)),
                           asked.layout()));
   return code == ExitCode::Done ? shown : code;

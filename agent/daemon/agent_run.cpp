@@ -62,8 +62,8 @@ void AgentRun::resume_models(const std::string& agent_name) {
   parts_.model.resume(agent_name, parts_.make_trainer, worker_);
 }
 
-void AgentRun::store_model(bool is_final) {
-  parts_.model.store(current_model(), worker_, is_final);
+void AgentRun::store_model() {
+  parts_.model.store(current_model(), worker_);
 }
 
 /// A gradient in progress uses the trainer's data and local layers, which the file needs. Only a

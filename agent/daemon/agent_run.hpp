@@ -66,7 +66,7 @@ class AgentRun {
 
   // See ModelKeeper::resume() and store().
   void resume_models(const std::string& agent_name);
-  void store_model(bool is_final);
+  void store_model();
   /// After ended() and store_model(): true once all model files are written.
   bool finish_models(bool must_stop);
 

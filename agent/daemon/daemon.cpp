@@ -66,7 +66,7 @@ AgentDaemon::AgentDaemon(const AgentConfig& config, AgentTransport& transport, W
   parts_.has_open_offer = [this] { return offers_.has_open_offer(steady_now()); };
   // The board may have missed the end of the run, and its local layers are needed.
   offers_.before_offer([this](RunId run) {
-    if (!run_->ended() && run == run_->session().run()) run_->store_model(false);
+    if (!run_->ended() && run == run_->session().run()) run_->store_model();
   });
 }
 
@@ -148,7 +148,7 @@ void AgentDaemon::end_session() {
   const RunId run = run_->session().run();
   if (run == RunId{}) next_run_from_ = steady_now() + kAfterMissedRun;
   if (run_finished()) offers_.leave(steady_now(), run);
-  run_->store_model(run_finished() && !offers_.coordinator_offers());
+  run_->store_model();
 }
 
 void AgentDaemon::leave_run() {

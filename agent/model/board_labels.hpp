@@ -10,7 +10,7 @@
 namespace signet {
 
 /// The digest of the shared parameters, in a file that the board has checked or was offered. A file
-/// without it is the first model of its job, or one of an earlier version.
+/// without it is a run's own, or one that a release up to 0.11 has put into use without an offer.
 inline constexpr const char* kOfferedKey = "offered_digest";
 /// The run of an offered model, as `signet runs` names it.
 inline constexpr const char* kRunNameKey = "run_name";

@@ -153,7 +153,7 @@ void BoardModels::write_unused(const TrainedModel& model, const ModelFiles::Abou
   const std::string path = marked_path(job_path(model.card.job), kUnusedMark);
   const Status written = ModelFiles(path, {.is_public = options_.is_public}).write(model, about);
   if (written) {
-    log_info("the model of this run is saved in {}, but does not replace the model in use", path);
+    log_info("the model of this run is saved in {}, but is not in use", path);
   } else {
     report_failure(path, written.error());
   }

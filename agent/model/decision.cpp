@@ -1,5 +1,6 @@
 #include "agent/model/decision.hpp"
 
+#include <algorithm>
 #include <cmath>
 
 #include "core/base/margins.hpp"
@@ -16,23 +17,56 @@ bool does_harm(const Evidence& evidence) {
     return compared.error > kGrossShare && is_much_higher(compared.error, compared.old_error);
   const bool classifies = !compared.mistakes.classes.empty();
   if (classifies) return has_too_many_mistakes_for_board(compared.mistakes, compared.old_mistakes);
-  return compared.is_of_trainer ? is_much_higher_loss(compared.error, compared.old_error)
-                                : is_much_higher(compared.error, compared.old_error);
+  return compared.is_of_trainer
+             ? is_much_higher_loss(compared.error, compared.old_error, compared.first_loss)
+             : is_much_higher(compared.error, compared.old_error);
+}
+
+/// A model can learn a lasting change, such as a new load, but not rows that are wrong at random.
+bool shows_real_change(const Comparison& compared, double good_night) {
+  constexpr double kLead = 0.1;
+  if (!compared.mistakes.classes.empty()) {
+    const double old = compared.old_mistakes.share_beyond_chance(compared.mistakes);
+    return compared.mistakes.share() < (1 - kLead) * old;
+  }
+  // A loss that may be negative has no zero of its own.
+  const double zero = std::min(good_night, 0.0);
+  return compared.error - zero < (1 - kLead) * (compared.old_error - zero);
+}
+
+Decision follow_others(OfferReview review) {
+  if (review == OfferReview::Open) return Decision::WaitForOthers;
+  return review == OfferReview::Declined ? Decision::DeclineLikeOthers : Decision::Take;
 }
 
 }  // namespace decision_detail
 
+bool is_worse_night(const Evidence& evidence) {
+  const Comparison& compared = evidence.compared;
+  if (!evidence.is_compared() || !evidence.good_night || !evidence.tonight) return false;
+  const double good = *evidence.good_night, now = *evidence.tonight;
+  const bool is_far = !compared.mistakes.classes.empty()
+                          ? has_far_more_mistakes(compared.mistakes, good)
+                      : compared.is_of_trainer ? is_far_higher_loss(now, good, compared.first_loss)
+                                               : is_far_higher(now, good);
+  return is_far && !decision_detail::shows_real_change(compared, good);
+}
+
 Decision decide(const Evidence& evidence) {
+  using namespace decision_detail;
   if (evidence.forced) return Decision::Take;
   if (evidence.may_be_noise) return Decision::DeclineNoise;
   if (evidence.needs_data) return Decision::Wait;
-  if (!evidence.has_rival) return Decision::Take;
-  if (evidence.compared.samples < kComparedSamplesMin) {
+  if (!evidence.has_rival) return follow_others(evidence.review);
+  if (!evidence.is_compared()) {
     const bool has_shrunk =
         evidence.samples && 2 * *evidence.samples < evidence.old_samples.value_or(0);
-    return has_shrunk && !evidence.old_is_useless ? Decision::DeclineFewSamples : Decision::Take;
+    return has_shrunk && !evidence.old_is_useless ? Decision::DeclineFewSamples
+                                                  : follow_others(evidence.review);
   }
-  return decision_detail::does_harm(evidence) ? Decision::DeclineWorse : Decision::Take;
+  if (does_harm(evidence)) return Decision::DeclineWorse;
+  return is_worse_night(evidence) && !evidence.hold_is_over ? Decision::DeclineWorseNight
+                                                            : Decision::Take;
 }
 
 }  // namespace signet

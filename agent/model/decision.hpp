@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "core/base/mistakes.hpp"
+#include "core/wire/model_messages.hpp"
 
 namespace signet {
 
@@ -19,13 +20,14 @@ struct Comparison {
   double error = 0, old_error = 0;            ///< means
   Mistakes mistakes = {}, old_mistakes = {};  ///< of classifiers, which are judged by these
   bool is_of_trainer = false;                 ///< the errors are losses of an external model
+  std::optional<double> first_loss = {};      ///< their scale; see ModelOffer
 };
 
 /// All that a board knows about a new model and the old one.
 struct Evidence {
   bool forced = false;
   bool may_be_noise = false;  ///< see doubt_of_learning()
-  bool has_rival = false;     ///< a checked model of the same task is in use
+  bool has_rival = false;     ///< a model of the same task is in use, and does not yield
   /// The board cannot read its data, and would lose a model that it took with them, or one that
   /// fits its columns.
   bool needs_data = false;
@@ -37,9 +39,29 @@ struct Evidence {
   bool old_is_useless = false;
   /// Unmarked rows may then be faults, so the better model may seem to make more mistakes.
   bool has_periods = false;
+  /// The held-out error of the night on which the old model was taken, and the new model's in the
+  /// same unit; see good_night.hpp. None if the board does not compare nights.
+  std::optional<double> good_night = {}, tonight = {};
+  bool hold_is_over = false;  ///< worse nights have lasted for a week
+  OfferReview review = OfferReview::None;
+
+  bool is_compared() const { return !forced && compared.samples >= kComparedSamplesMin; }
 };
 
-enum class Decision { Take, Wait, DeclineNoise, DeclineWorse, DeclineFewSamples };
+enum class Decision {
+  Take,
+  Wait,  ///< for the board's data
+  WaitForOthers,
+  DeclineNoise,
+  DeclineWorse,
+  DeclineWorseNight,
+  DeclineFewSamples,
+  DeclineLikeOthers,
+};
+
+/// True if tonight's error is far above that of the good night, and the new model's lead over the
+/// old one does not show a real change.
+bool is_worse_night(const Evidence& evidence);
 
 Decision decide(const Evidence& evidence);
 

@@ -4,6 +4,7 @@
 
 #include "agent/model/board_labels.hpp"
 #include "agent/model/decision.hpp"
+#include "agent/model/good_night.hpp"
 #include "agent/model/saved_scores.hpp"
 #include "core/base/text.hpp"
 
@@ -57,11 +58,9 @@ Comparison comparison_of(const ScorePair& scores, bool classifies) {
   return comparison;
 }
 
-/// A model that the board wrote during a run was never checked, and yields as a built-in one does.
-bool has_rival(const Candidate& candidate, const ModelLabels& in_use, const std::string& digest) {
-  const bool yields =
-      in_use.text(kOfferedKey).empty() && candidate.origin == Candidate::Origin::Offer;
-  return !yields && !is_unchecked(in_use, candidate.card.run) && in_use.text("digest") != digest;
+/// A model that was never offered yields as a built-in one does.
+bool has_rival(const Candidate& candidate, const ModelLabels& in_use) {
+  return !in_use.text(kOfferedKey).empty() || candidate.origin != Candidate::Origin::Offer;
 }
 
 const char* why_not_compared(const Job& job, const ScorePair& scores) {
@@ -70,7 +69,8 @@ const char* why_not_compared(const Job& job, const ScorePair& scores) {
   return "because the board has missed its evaluation, or its trainer holds out too few samples";
 }
 
-Choice compared(Decision decision, const ScorePair& scores, bool classifies) {
+Choice compared(const Evidence& evidence, const ScorePair& scores, bool classifies) {
+  const Decision decision = decide(evidence);
   const ModelScore score = model_score(scores.model, classifies),
                    old = model_score(scores.in_use, classifies);
   const bool takes = decision == Decision::Take;
@@ -86,12 +86,16 @@ Choice compared(Decision decision, const ScorePair& scores, bool classifies) {
                     " model is not finite on " + samples;
   } else if (takes) {
     choice.reason = figures_text(score, old) + " on " + samples;
+  } else if (decision == Decision::DeclineWorseNight) {
+    choice.reason = worse_night_text(evidence, figures_text(score, old) + " on " + samples);
   } else {
     choice.reason = "it is worse than the old model, with " + figures_text(score, old) + " on " +
                     samples +
                     "; if the trainer holds out other samples in each run, the old model has "
                     "trained on these, and wins for that reason";
   }
+  choice.is_compared = is_finite || was_finite;
+  if (!takes && is_finite && is_worse_night(evidence)) choice.check = OfferCheck::WorseNight;
   return choice;
 }
 
@@ -106,15 +110,21 @@ Choice choose_external(const Candidate& candidate, const BoardModels& files) {
       find_scores(read_scores(files, job.name), digest, in_use ? in_use->text("digest") : "");
   const bool classifies = counts_mistakes(job, scores);
   Choice taken{.score = model_score(scores.model, classifies)};
-  if (candidate.forced || !in_use || !has_rival(candidate, *in_use, digest)) return taken;
-  if (scores.in_use.samples == 0) {
-    taken.reason =
-        std::string("it was not compared with the old model, ") + why_not_compared(job, scores);
-    taken.check = OfferCheck::NotCompared;
-    return taken;
+  if (candidate.forced || (in_use && in_use->text("digest") == digest)) return taken;
+  Evidence evidence{.has_rival = in_use && has_rival(candidate, *in_use),
+                    .compared = comparison_of(scores, classifies),
+                    .review = candidate.review};
+  evidence.compared.first_loss = candidate.first_loss;
+  if (evidence.has_rival && evidence.is_compared()) {
+    add_nights(candidate, taken.score, *in_use, evidence);
+    return compared(evidence, scores, classifies);
   }
-  return compared(decide({.has_rival = true, .compared = comparison_of(scores, classifies)}),
-                  scores, classifies);
+  if (decide(evidence) != Decision::Take) return choice_of_others(candidate.review);
+  if (!evidence.has_rival) return taken;
+  taken.reason =
+      std::string("it was not compared with the old model, ") + why_not_compared(job, scores);
+  taken.check = OfferCheck::NotCompared;
+  return taken;
 }
 
 }  // namespace signet

@@ -5,6 +5,7 @@
 
 #include "agent/model/board_labels.hpp"
 #include "agent/model/comparison.hpp"
+#include "agent/model/good_night.hpp"
 #include "agent/model/private_model.hpp"
 #include "core/base/margins.hpp"
 #include "core/data/dataset.hpp"
@@ -132,7 +133,7 @@ bool is_useless(const ModelPair& pair, const StoredModel& old) {
 const char* why_not_compared(const Evidence& evidence, bool same_task) {
   if (!same_task)
     return "which was trained for another task (for example, other targets or labels)";
-  if (!evidence.has_rival) return "which was unchecked";
+  if (!evidence.has_rival) return "which was never offered";
   if (evidence.has_periods) return "because too few normal samples suit both";
   return "because too few samples are held out from both";
 }
@@ -140,12 +141,12 @@ const char* why_not_compared(const Evidence& evidence, bool same_task) {
 void add_old_model(const ModelPair& pair, const StoredModel& old, Measurement& found) {
   const Candidate& candidate = pair.candidate;
   const ModelCard &card = pair.own.model.card, &old_card = old.model.card;
-  if (candidate.forced || is_unchecked(old.labels, card.run)) return;
+  if (candidate.forced) return;
   const bool same_task = have_same_task(card, old_card);
   const bool is_own = !old_card.adapted_from.empty() || !old_card.baseline.empty();
   const bool can_predict =
       pair.fit != InputFit::Unknown || (same_task && have_same_inputs(card, old_card));
-  // An unchecked model yields to a good run, but not to an unfinished one.
+  // A model that was never offered yields to a good run, but not to an unfinished one.
   const bool yields =
       old.labels.text(kOfferedKey).empty() && candidate.origin == Candidate::Origin::Offer;
   Evidence& evidence = found.evidence;
@@ -161,6 +162,7 @@ void add_old_model(const ModelPair& pair, const StoredModel& old, Measurement& f
                            why_not_compared(evidence, same_task);
   if (evidence.has_rival && evidence.has_periods) compare_on_normal_samples(pair, old, found);
   if (evidence.has_rival && !evidence.has_periods) compare_on_held_out(pair, old, found);
+  add_nights(candidate, found.compared, old.labels, evidence);
   if (decide(evidence) == Decision::DeclineFewSamples)
     evidence.old_is_useless = is_useless(pair, old);
 }
@@ -193,6 +195,7 @@ Measurement measure_models(const ModelPair& pair) {
   Measurement found;
   found.doubt = doubt_of_learning(pair.candidate, own);
   found.evidence = {.forced = pair.candidate.forced, .may_be_noise = !found.doubt.empty()};
+  found.evidence.review = pair.candidate.review;
   found.evidence.has_periods = takes_labels_from_periods(job.data);
   if (own.data != nullptr) found.evidence.samples = own.data->size();
   if (pair.in_use) add_old_model(pair, *pair.in_use, found);

@@ -8,6 +8,7 @@
 
 #include "agent/model/board_labels.hpp"
 #include "agent/model/external_choice.hpp"
+#include "agent/model/good_night.hpp"
 #include "agent/model/measurement.hpp"
 #include "agent/model/own_candidate.hpp"
 #include "agent/model/own_model.hpp"
@@ -38,6 +39,13 @@ std::string figures_text(const ModelScore& offered, const ModelScore& in_use) {
                        *in_use.mean_error);
   return fmt::format("a loss of {:.3g} against the old model's {:.3g}", offered.loss.value_or(0),
                      in_use.loss.value_or(0));
+}
+
+Choice choice_of_others(OfferReview review) {
+  if (review == OfferReview::Open)
+    return {OfferOutcome::Waiting, "the board cannot compare it, and waits for the other boards"};
+  return {OfferOutcome::Declined,
+          "the board cannot compare it, and the other boards have declined it"};
 }
 
 namespace model_choice_detail {
@@ -73,6 +81,10 @@ Choice choice_for(const Measurement& found, const Error& data_error) {
               "the board cannot use its data to check the model: " +
                   public_data_error(data_error).text +
                   "; if they are gone for good, `signet deploy --force` puts it into use"};
+    case Decision::WaitForOthers:
+    case Decision::DeclineLikeOthers: return choice_of_others(evidence.review);
+    case Decision::DeclineWorseNight:
+      return declined(worse_night_text(evidence, figures), found.old_score);
     case Decision::DeclineNoise:
       return declined(found.doubt + "; `signet deploy --force` puts it into use");
     case Decision::DeclineWorse:
@@ -95,7 +107,7 @@ class Chooser {
         in_use_(is_external() ? std::nullopt : read_stored(files.current(candidate_.job.name))) {
     ModelCard& card = candidate_.card;
     if (card.digest.empty()) card.digest = to_hex(digest(std::span(candidate_.parameters)));
-    if (!is_first()) candidate_.labels.emplace_back(kOfferedKey, card.digest);
+    candidate_.labels.emplace_back(kOfferedKey, card.digest);
     add_run_score(candidate_.run_score, candidate_.labels);
   }
 
@@ -125,7 +137,8 @@ class Chooser {
     Choice choice = choose_external(candidate_, files_);
     if (choice.outcome != OfferOutcome::Taken) return choice;
     const OwnCandidate own{own_model(candidate_.card, std::move(candidate_.parameters), nullptr)};
-    if (has_diverged(own.model) && !is_first()) return declined("it has diverged");
+    if (has_diverged(own.model)) return declined("it has diverged");
+    if (!candidate_.job.privacy.enabled()) add_night_score(choice.score, candidate_.labels);
     const Status written = install(own);
     return written ? choice : not_written(written.error());
   }
@@ -134,8 +147,7 @@ class Chooser {
     auto loaded = load_with_whole_log(load_, job);
     if (!loaded) return loaded;
     if (loaded->whole_log) whole_log_ = loaded->whole_log;
-    if (!in_use_ || candidate_.new_normal || is_unchecked(in_use_->labels, candidate_.card.run) ||
-        !can_find_episodes(in_use_->model.card, job))
+    if (!in_use_ || candidate_.new_normal || !can_find_episodes(in_use_->model.card, job))
       return loaded;
     auto normal =
         normal_rows(finished_model(in_use_->model.card, in_use_->model.parameters, nullptr),
@@ -161,18 +173,22 @@ class Chooser {
       return {in_use_ ? OfferOutcome::Failed : OfferOutcome::Declined,
               "the board cannot use its data to compute the model's normalisation: " +
                   public_data_error(own.error()).text};
-    if (has_diverged(own->model) && !is_first()) return declined("it has diverged");
-    Choice choice = choice_for(measure_models({candidate_, *own, in_use_, files_, load_, fit}),
-                               own->data_error);
+    if (has_diverged(own->model)) return declined("it has diverged");
+    const Measurement found = measure_models({candidate_, *own, in_use_, files_, load_, fit});
+    Choice choice = choice_for(found, own->data_error);
+    choice.is_compared = found.evidence.is_compared();
+    if (choice.outcome == OfferOutcome::Declined && is_worse_night(found.evidence))
+      choice.check = OfferCheck::WorseNight;
     if (choice.outcome != OfferOutcome::Taken) return choice;
-    // The number of samples would be a figure of the data in a file with a privacy guarantee.
-    if (own->data != nullptr && !candidate_.job.privacy.enabled())
+    // These would be figures of the data in a file with a privacy guarantee.
+    if (own->data != nullptr && !candidate_.job.privacy.enabled()) {
       add_samples(own->data->size(), candidate_.labels);
+      add_night_score(choice.score, candidate_.labels);
+    }
     const Status written = install(*own);
     return written ? choice : not_written(written.error());
   }
 
-  bool is_first() const { return candidate_.origin == Candidate::Origin::First; }
   bool is_external() const { return external_parameters(candidate_.job.model) > 0; }
 
   bool is_candidate(const ModelLabels& file) const {
@@ -202,22 +218,11 @@ class Chooser {
     return Choice();
   }
 
-  bool saves_first_rows() const {
-    return !is_first() && takes_labels_from_periods(candidate_.job.data);
-  }
+  bool saves_first_rows() const { return takes_labels_from_periods(candidate_.job.data); }
 
   std::optional<FirstRows> inherited_first_rows() const {
     const bool inherits = saves_first_rows() && in_use_ && can_judge(*in_use_);
     return inherits ? saved_first_rows(files_, *in_use_) : std::nullopt;
-  }
-
-  bool has_trained_candidate() const {
-    const auto is_of_run = [this](const std::optional<ModelLabels>& file) {
-      return file && file->run() == candidate_.card.run;
-    };
-    const std::string& job = candidate_.job.name;
-    return candidate_.origin == Candidate::Origin::Renewal || is_of_run(files_.current(job)) ||
-           is_of_run(files_.in_training(job));
   }
 
   /// None on a board without a judge that was only given the model, because its log may have faults
@@ -225,16 +230,17 @@ class Chooser {
   std::optional<FirstRows> first_rows() const {
     if (const auto inherited = inherited_first_rows()) return inherited;
     if (!whole_log_ || !saves_first_rows()) return std::nullopt;
-    const bool is_judged = !whole_log_->judge_digest.empty();
-    return is_judged || has_trained_candidate() ? std::optional(whole_log_->first_rows)
-                                                : std::nullopt;
+    const FirstRows& present = whole_log_->first_rows;
+    if (!whole_log_->judge_digest.empty() || candidate_.origin == Candidate::Origin::Renewal)
+      return present;
+    return trained_rows(present, files_, candidate_.card.run);
   }
 
   Status install(const OwnCandidate& own) const {
     Metadata more = candidate_.labels;
     const auto first = first_rows();
     if (saves_first_rows()) set_first_rows(first, more);
-    if (own.reference && !is_first())
+    if (own.reference)
       if (auto written = files_.write_reference(own.model, *own.reference); !written) {
         log_warning("the model was not written: {}", written.error().message);
         return written;
@@ -244,9 +250,9 @@ class Chooser {
                       (is_external() && files_.current(candidate_.job.name)) ||
                       candidate_.origin != Candidate::Origin::Offer ||
                       (in_use_ && in_use_->labels.run() == own.model.card.run);
-    Status written = files_.write(
-        own.model, {.more = more},
-        fits && !is_first() ? BoardModels::Copy::Always : BoardModels::Copy::UnlessOfOtherJob);
+    Status written =
+        files_.write(own.model, {.more = more},
+                     fits ? BoardModels::Copy::Always : BoardModels::Copy::UnlessOfOtherJob);
     if (written && first) remove_old_first_rows_file(files_, candidate_.job.name);
     return written;
   }
@@ -266,11 +272,9 @@ Choice choose_model(Candidate candidate, const BoardModels& files, const LoadSam
   return model_choice_detail::Chooser(std::move(candidate), files, load).choose(cancelled);
 }
 
-bool is_unchecked(const ModelLabels& file, const std::string& run) {
-  return file.run() == run && file.text(kOfferedKey).empty();
-}
-
 void log_choice(const std::string& name, const Choice& choice) {
+  if (choice.outcome == OfferOutcome::Waiting)
+    return log_info("{} is not in use yet: {}", name, choice.reason);
   if (choice.outcome == OfferOutcome::Failed)
     return log_warning("{} is not in use yet: {}", name, choice.reason);
   log_info("{} is {}{}{}", name, choice.outcome == OfferOutcome::Taken ? "in use" : "declined",

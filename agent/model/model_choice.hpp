@@ -26,8 +26,9 @@ struct Candidate {
   enum class Origin {
     Offer,
     Renewal,  ///< the board's replica in a run that offers no model
-    First,    ///< the same in any run, while the job has no other model. It stays unchecked.
   };
+  /// Whether the board keeps its model after a much worse night; see good_night.hpp.
+  enum class Hold { Never, Applies, Over };
 
   Job job;
   ModelCard card;  ///< with scales_on_boards, the board adds its own normalisation
@@ -43,10 +44,13 @@ struct Candidate {
   };
   /// The means of card_with_run_levels(), which choose_model() looks up; empty if there are none.
   std::vector<float> run_levels = {};
+  Hold hold = Hold::Never;
+  OfferReview review = OfferReview::None;  ///< see ModelOffer
+  std::optional<double> first_loss = {};   ///< see ModelOffer
 };
 
 struct Choice {
-  OfferOutcome outcome = OfferOutcome::Taken;  ///< or Declined, or Failed
+  OfferOutcome outcome = OfferOutcome::Taken;  ///< or Declined, Failed or Waiting
   /// Why, with the figures of the comparison. It may be sent to the coordinator of a job without
   /// privacy, and never quotes data.
   std::string reason = {};
@@ -55,6 +59,7 @@ struct Choice {
   LeftOut left_out = {};
   bool awaits_data = false;  ///< the board has kept its model, and could not read its data
   OfferCheck check = OfferCheck::Usual;
+  bool is_compared = false;  ///< the outcome follows from a comparison of both models
 };
 
 /// The only way into use. Adapts the candidate if its job says so, compares it with the job's model
@@ -64,8 +69,8 @@ struct Choice {
 Choice choose_model(Candidate candidate, const BoardModels& files, const LoadSamples& load,
                     const Cancelled& cancelled);
 
-/// True if the board wrote this file during `run`, as the first model of its job.
-bool is_unchecked(const ModelLabels& file, const std::string& run);
+/// The choice for Decision::WaitForOthers or DeclineLikeOthers, by the offer's review.
+Choice choice_of_others(OfferReview review);
 
 /// Such as "an accuracy of 61.2 % against the old model's 93.0 %".
 std::string figures_text(const ModelScore& offered, const ModelScore& in_use);

@@ -33,6 +33,7 @@ void complete_adaptation(const BoardModels& files, const ModelLabels& file,
                           std::move(model->shared.parameters), std::move(model->trainer)};
   if (const std::string start = file.text(kLocalStartKey); !start.empty())
     order.about.more = {{kLocalStartKey, start}};
+  order.claim = WriteQueue::Claim::InUse;
   queue.add(std::move(order));
   queue.write_next();
 }
@@ -153,13 +154,13 @@ void ModelKeeper::look(Instant now, const Current& current, Worker& worker) {
   const bool starts = due_ == Instant();
   due_ = now + std::min(rules_.every, kFirstModel);
   if (starts) return;
-  enqueue(current, false, false, worker);
+  enqueue(current, false, worker);
   if (written_) due_ = now + rules_.every;
 }
 
-void ModelKeeper::store(const Current& current, Worker& worker, bool is_final) {
+void ModelKeeper::store(const Current& current, Worker& worker) {
   if (scores_) scores_->save();
-  enqueue(current, true, is_final, worker);
+  enqueue(current, true, worker);
 }
 
 bool ModelKeeper::evaluates_renewals(const Current& current) const {
@@ -167,27 +168,25 @@ bool ModelKeeper::evaluates_renewals(const Current& current) const {
          current.external->summary().held_out.value_or(0) >= kComparedSamplesMin;
 }
 
-WriteQueue::Claim ModelKeeper::claim_of(const Current& current, bool is_last, bool is_final) const {
+WriteQueue::Claim ModelKeeper::claim_of(const Current& current, bool is_last) const {
   using Claim = WriteQueue::Claim;
-  if (is_final) return Claim::Final;
   // Nobody waits for a trainer at the end, and a later renewal can be compared.
   const bool cannot_compare_now =
       evaluates_renewals(current) && (is_last || current.external->problem());
   return job_.rate.horizon == Horizon::Open && !cannot_compare_now ? Claim::Renewal : Claim::None;
 }
 
-void ModelKeeper::enqueue(const Current& current, bool is_last, bool is_final, Worker& worker) {
+void ModelKeeper::enqueue(const Current& current, bool is_last, Worker& worker) {
   const Replica* replica = current.replica;
   if (!files_ || !card_ || !normalisation_ || replica == nullptr) return;
   // Before the first round, the model is random and must not replace a trained one.
-  if (replica->next_round() == RoundId{0} || (written_ == replica->next_round() && !is_final))
-    return;
+  if (replica->next_round() == RoundId{0} || written_ == replica->next_round()) return;
   written_ = replica->next_round();
   const auto x = replica->parameters();
   WriteQueue::Order order{*files_, job_, *card_, fold_whitening(job_.model, *normalisation_, x),
                           current.trainer};
   order.about.diverged = current.diverged;
-  order.claim = claim_of(current, is_last, is_final);
+  order.claim = claim_of(current, is_last);
   order.is_last = is_last;
   add_rounds(replica->next_round().value, privacy_, order.card);
   order.card.tensors = current.tensors;

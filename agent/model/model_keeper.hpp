@@ -21,9 +21,9 @@
 
 namespace signet {
 
-/// Decides when a board stores the model of the current run: the first model of a job can be used
-/// during training, and a run without a planned end renews the model in use. Used by the daemon's
-/// loop; its worker writes the files, because only that may use the trainer.
+/// Decides when a board stores the model of the current run. Only a run without a planned end puts
+/// it into use. Used by the daemon's loop; its worker writes the files, because only that may use
+/// the trainer.
 ///
 /// Memory: a copy of the parameters while a file is written, and see choose_model().
 class ModelKeeper {
@@ -69,8 +69,8 @@ class ModelKeeper {
   /// Stores the model if that is due.
   void look(Instant now, const Current& current, Worker& worker);
   /// Has the last model of a run or process written after the worker's other tasks, if it has
-  /// changed since the last file. `is_final`: the run is over, and no offer will follow.
-  void store(const Current& current, Worker& worker, bool is_final = false);
+  /// changed since the last file.
+  void store(const Current& current, Worker& worker);
   /// At the end of a run: true if all models are written. Unless the caller `waits` for the worker,
   /// writes the remaining ones without the trainer.
   bool finish(bool waits);
@@ -83,8 +83,8 @@ class ModelKeeper {
  private:
   bool has_local_layers() const;
   bool evaluates_renewals(const Current& current) const;
-  WriteQueue::Claim claim_of(const Current& current, bool is_last, bool is_final) const;
-  void enqueue(const Current& current, bool is_last, bool is_final, Worker& worker);
+  WriteQueue::Claim claim_of(const Current& current, bool is_last) const;
+  void enqueue(const Current& current, bool is_last, Worker& worker);
 
   ModelRules rules_;
   std::optional<BoardModels> files_;       // none if no model is stored

@@ -1,5 +1,7 @@
 #include "agent/model/saved_first_rows.hpp"
 
+#include <algorithm>
+
 #include "agent/model/board_labels.hpp"
 #include "core/base/json.hpp"
 #include "core/platform/files/files.hpp"
@@ -50,6 +52,21 @@ std::optional<FirstRows> saved_first_rows(const BoardModels& files, const Stored
   using namespace saved_first_rows_detail;
   return judge.labels.text(kKey).empty() ? of_earlier_version(files, judge.model.card)
                                          : of_key(judge.labels);
+}
+
+std::optional<FirstRows> trained_rows(const FirstRows& present, const BoardModels& files,
+                                      const std::string& run) {
+  std::optional<std::int64_t> until_ms;
+  for (const std::string& path : files.list()) {
+    const auto labels = read_labels(path);
+    // The period of an offered model is that of the log when the offer came.
+    if (!labels || labels->run() != run || !labels->text(kOfferedKey).empty()) continue;
+    if (const auto card = card_from_metadata(labels->metadata, nullptr);
+        card && card->trained_period)
+      until_ms = std::max(until_ms, std::optional(card->trained_period->second));
+  }
+  if (!until_ms) return std::nullopt;
+  return FirstRows{present.from_ms, std::min(present.until_ms, *until_ms)};
 }
 
 void set_first_rows(const std::optional<FirstRows>& first, Metadata& metadata) {

@@ -19,6 +19,11 @@ bool can_judge(const StoredModel& file);
 /// file beside it, and one of 0.9 has its whole trained period.
 std::optional<FirstRows> saved_first_rows(const BoardModels& files, const StoredModel& judge);
 
+/// The part of the log's `present` span that the board has trained on in `run`, by its own files of
+/// that run. None if it has no such file.
+std::optional<FirstRows> trained_rows(const FirstRows& present, const BoardModels& files,
+                                      const std::string& run);
+
 /// Adds the key, or replaces it. It is also written without a span, to tell such a file from one of
 /// an earlier version.
 void set_first_rows(const std::optional<FirstRows>& first, Metadata& metadata);

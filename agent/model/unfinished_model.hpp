@@ -9,9 +9,8 @@
 
 namespace signet {
 
-/// A board writes the last shared model of a run before it adapts that. This key of the file has
-/// the text of the job, so that the next process can complete an interrupted adaptation without a
-/// coordinator.
+/// Up to 0.11, a board put the shared model of a first run into use before it adapted that. This
+/// key of such a file has the text of the job, so that the adaptation needs no coordinator.
 inline constexpr const char* kJobToAdaptKey = "job_to_adapt";
 
 /// True if a run of `job` gives such a model.

@@ -1,14 +1,11 @@
 #include "agent/model/write_queue.hpp"
 
-#include <tuple>
 #include <utility>
 
 #include "agent/model/board_labels.hpp"
 #include "agent/model/local_layers.hpp"
-#include "agent/model/own_candidate.hpp"
 #include "agent/model/own_model.hpp"
 #include "agent/model/private_model.hpp"
-#include "agent/model/unfinished_model.hpp"
 #include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
 #include "core/export/divergence.hpp"
@@ -21,51 +18,22 @@ namespace {
 
 using Claim = WriteQueue::Claim;
 
-Candidate candidate_of(const WriteQueue::Order& order, std::vector<float> parameters) {
-  Candidate candidate{order.job, order.card, std::move(parameters), order.about.more};
-  candidate.origin =
-      order.claim == Claim::None ? Candidate::Origin::First : Candidate::Origin::Renewal;
+Candidate candidate_of(const WriteQueue::Order& order) {
+  Candidate candidate{order.job, order.card, order.parameters, order.about.more};
+  candidate.origin = Candidate::Origin::Renewal;
   return candidate;
 }
 
-/// That of the run's data, if the model is to save its first rows.
-std::optional<WholeLog> whole_log_for(const WriteQueue::Order& order, const LoadSamples& load) {
-  if (order.claim == Claim::None || !takes_labels_from_periods(order.job.data)) return std::nullopt;
-  const auto samples = load_with_whole_log(load, order.job);
-  return samples ? samples->whole_log : std::nullopt;  // The run has logged the error.
-}
-
-/// For a job without another model. If the process may end before the adaptation does, the shared
-/// model goes into use with a mark, and the next process adapts it.
-void choose_first(WriteQueue::Order order, const Trainer* trainer, const LoadSamples& load_log,
+/// After a failure, the file keeps its mark, and the next process tries again.
+void adapt_in_use(const WriteQueue::Order& order, const Trainer* trainer,
                   const Cancelled& cancelled) {
-  const Dataset* data = trainer != nullptr ? trainer->data() : nullptr;
-  LoadSamples load;
-  if (data != nullptr)
-    load = [&](const Job& /*job*/) {
-      return BoardSamples{{order.trainer, data}, whole_log_for(order, load_log)};
-    };
-  const auto choose_unfinished = [&] {
-    Candidate shared = candidate_of(order, order.parameters);
-    shared.origin = Candidate::Origin::First;
-    shared.job.training.adapt = false;
-    shared.labels.emplace_back(kJobToAdaptKey, canonical_text(order.job));
-    choose_model(std::move(shared), order.files, load, {});
+  if (trainer == nullptr) return;
+  Candidate candidate = candidate_of(order);
+  candidate.forced = true;
+  const auto load = [&](const Job& /*job*/) {
+    return BoardSamples{{order.trainer, trainer->data()}};
   };
-  if (!order.job.training.adapt) {
-    choose_model(candidate_of(order, std::exchange(order.parameters, {})), order.files, load,
-                 cancelled);
-    return;
-  }
-  const bool may_end = trainer == nullptr || order.is_last;
-  if (may_end) choose_unfinished();
-  if (trainer != nullptr) {
-    const Choice choice =
-        choose_model(candidate_of(order, order.parameters), order.files, load, cancelled);
-    if (choice.outcome != OfferOutcome::Failed || !cancelled()) return;
-    if (!may_end) choose_unfinished();
-  }
-  log_info("the model will be adapted when the agent starts again");
+  choose_model(std::move(candidate), order.files, load, cancelled);
 }
 
 void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamples& load,
@@ -91,25 +59,21 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
     if (!trainer->put_own_layers(order.parameters))
       return log_info("no model is written: this board has not trained its local layers yet");
   }
+  if (order.claim == Claim::InUse) return adapt_in_use(order, trainer, cancelled);
   const auto in_use = order.files.current(order.job.name);
   const bool same_run = in_use && in_use->run() == order.card.run;
-  // A run that is stopped replaces no model of another run.
-  if (order.claim == Claim::Renewal && order.is_last && !same_run) order.claim = Claim::None;
-  const bool is_first = !in_use || is_unchecked(*in_use, order.card.run);
+  // A run that is stopped renews only a model of its own.
+  if (order.is_last && !same_run) order.claim = Claim::None;
   about.diverged =
       about.diverged || has_diverged({order.card, network_of(order.card), order.parameters});
-  if (is_first && !about.diverged) return choose_first(std::move(order), trainer, load, cancelled);
-  if (order.claim != Claim::None && !about.diverged) {
-    const Choice choice =
-        choose_model(candidate_of(order, order.parameters), order.files, load, cancelled);
+  if (order.claim == Claim::Renewal && !about.diverged) {
+    const Choice choice = choose_model(candidate_of(order), order.files, load, cancelled);
     log_choice("the model of round " + std::to_string(order.card.round), choice);
     if (choice.outcome == OfferOutcome::Taken) return;
   }
-  const TrainedModel unused = own_model(std::move(order.card), std::move(order.parameters),
-                                        trainer != nullptr ? trainer->data() : nullptr);
-  if (!is_first) return order.files.write_unused(unused, about);
-  // It is only saved as a diverged model, which is logged.
-  std::ignore = order.files.write(unused, about, BoardModels::Copy::UnlessOfOtherJob);
+  order.files.write_unused(own_model(std::move(order.card), std::move(order.parameters),
+                                     trainer != nullptr ? trainer->data() : nullptr),
+                           about);
 }
 
 }  // namespace

@@ -21,9 +21,9 @@ class WriteQueue {
  public:
   /// Whether the model of a run may replace the model in use.
   enum class Claim {
-    None,     ///< no, but the job's first model goes into use
+    None,     ///< no, it needs an offer
     Renewal,  ///< the run has no planned end: yes, after a comparison
-    Final,    ///< the same at the end of a run whose coordinator offers no models
+    InUse,    ///< it is that model, which lacks its adaptation; see kJobToAdaptKey
   };
 
   struct Order {
@@ -34,16 +34,15 @@ class WriteQueue {
     std::shared_ptr<const Trainer> trainer;  ///< may be null
     ModelFiles::About about = {};
     Claim claim = Claim::None;
-    /// No later file will follow, so that the shared model is written before it is adapted.
-    bool is_last = false;
+    bool is_last = false;       ///< of the run, or of the process
     bool needs_scores = false;  ///< of a trainer, which the worker gets before it writes the model
   };
 
   explicit WriteQueue(LoadSamples load) : load_(std::move(load)) {}
 
   void add(Order order);
-  /// Writes the oldest model, if there is one, with the trainer's data figures and local layers,
-  /// and adapted to its data if the job says so. No other thread may use the trainer meanwhile.
+  /// Writes the oldest model, if there is one, with the trainer's data figures and local layers.
+  /// No other thread may use the trainer meanwhile.
   void write_next();
   /// True if all models are written; waits at most `limit` for that.
   bool wait_until_empty(Duration limit);

@@ -76,7 +76,6 @@ void add_file(const ModelLabels& file, BoardModel& model) {
   }
   model.run = parse_run_id(file.run());
   model.since = last_change(file.path);
-  model.unchecked = file.text(kOfferedKey).empty();
   add_live_error(file, model);
 }
 
@@ -234,7 +233,10 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   log_choice("the model of run " + offer.run_name, choice);
   next_report_ = Instant::min();
   if (result.is_private) {
-    const BoardModel arrival{.job = offer.job, .offer = offer.id, .outcome = OfferOutcome::Private};
+    const bool waits = choice.outcome == OfferOutcome::Waiting;
+    const BoardModel arrival{.job = offer.job,
+                             .offer = offer.id,
+                             .outcome = waits ? OfferOutcome::Waiting : OfferOutcome::Private};
     if (choice.awaits_data)
       client_.postpone(steady_now(), arrival);
     else
@@ -248,6 +250,7 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   if (choice.outcome == OfferOutcome::Taken) {
     if (decision.run != offer.run) decision.score = {};
     decision.loses_to_trivial.reset();
+    decision.first_held_offer = 0;
     decision.run = offer.run;
     decision.run_name = offer.run_name;
   }
@@ -257,6 +260,9 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   decision.reason = choice.reason;
   decision.unfit = choice.unfit;
   decision.check = choice.check;
+  decision.uncompared = !choice.is_compared;
+  if (choice.check == OfferCheck::WorseNight && decision.first_held_offer == 0)
+    decision.first_held_offer = offer.id;
   decision.left_out_percent = choice.left_out.percent;
   decision.stays_unusual = choice.left_out.lasts;
   decision.alarms = result.alarms;
@@ -339,7 +345,8 @@ void ModelTaker::leave(Instant now, RunId run) {
 AgentStage ModelTaker::stage(Instant now) const {
   if (!left_run_) return AgentStage::Staying;
   const bool offer_follows = open_run_ != RunId{} && open_run_ == *left_run_;
-  return offer_follows || client_.fetches(now) ? AgentStage::Fetching : AgentStage::Deciding;
+  return offer_follows || client_.fetches(now) || client_.waits_for_others() ? AgentStage::Fetching
+                                                                             : AgentStage::Deciding;
 }
 
 bool ModelTaker::waits(Instant now) const {

@@ -40,7 +40,6 @@ class ModelTaker {
     coordinator_offers_ = false;
     client_.ask_again();
   }
-  bool coordinator_offers() const { return coordinator_offers_; }
   /// Call it in each turn of the loop, and at due().
   void turn(Instant now);
   Instant due() const;

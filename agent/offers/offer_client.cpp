@@ -20,6 +20,7 @@ void OfferClient::set_offers(std::vector<ModelOffer> offers) {
     return std::ranges::count(offers_, id, &ModelOffer::id) == 0;
   };
   std::erase_if(failures_, [&](const auto& failure) { return is_gone(failure.first); });
+  std::erase_if(waiting_, [&](const auto& download) { return is_gone(download.first); });
   if (active_ && active_->stage != Stage::Deciding && is_gone(active_->offer.id)) active_.reset();
 }
 
@@ -28,6 +29,8 @@ void OfferClient::set_offers(std::vector<ModelOffer> offers) {
 bool OfferClient::is_wanted(const ModelOffer& offer) const {
   const auto decision = decisions_.find(offer.job);
   if (decision == decisions_.end()) return true;
+  if (decision->second.outcome == OfferOutcome::Waiting && decision->second.offer == offer.id)
+    return offer.review != OfferReview::Open;
   const bool is_newest = std::ranges::none_of(offers_, [&offer](const ModelOffer& other) {
     return other.job == offer.job && other.id > offer.id;
   });
@@ -54,7 +57,12 @@ bool OfferClient::fetches(Instant now) const {
          });
 }
 
+bool OfferClient::waits_for_others() const {
+  return !waiting_.empty();
+}
+
 Instant OfferClient::due() const {
+  if (active_ && active_->stage == Stage::Fetched) return Instant::min();
   if (active_) return active_->stage == Stage::Fetching ? active_->request_at : kNever;
   Instant next = kNever;
   for (const ModelOffer& offer : offers_) next = std::min(next, ready_at(offer));
@@ -63,8 +71,14 @@ Instant OfferClient::due() const {
 }
 
 std::optional<ModelRequest> OfferClient::next_request(Instant now) {
-  if (const ModelOffer* offer = active_ ? nullptr : next_offer(now))
+  if (const ModelOffer* offer = active_ ? nullptr : next_offer(now)) {
     active_ = Download{*offer, offer->bytes - offer->backbone_bytes};
+    if (auto kept = waiting_.extract(offer->id)) {
+      active_ = std::move(kept.mapped());
+      active_->offer = *offer;
+      active_->stage = Stage::Fetched;
+    }
+  }
   if (!active_ || active_->stage != Stage::Fetching || now < active_->request_at)
     return std::nullopt;
   active_->request_at = now + PieceSize::kRepeatAfter;
@@ -100,7 +114,9 @@ void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
 std::optional<OfferClient::Fetched> OfferClient::take_fetched() {
   if (!active_ || active_->stage != Stage::Fetched) return std::nullopt;
   active_->stage = Stage::Deciding;
-  return Fetched{active_->offer, active_->job_text, active_->file};
+  const auto last = decisions_.find(active_->offer.job);
+  return Fetched{active_->offer, active_->job_text, active_->file,
+                 last == decisions_.end() ? 0 : last->second.first_held_offer};
 }
 
 void OfferClient::fetch_more() {
@@ -112,6 +128,8 @@ void OfferClient::fetch_more() {
 
 void OfferClient::decide(BoardModel decision) {
   failures_.erase(decision.offer);
+  if (active_ && decision.outcome == OfferOutcome::Waiting)
+    waiting_.insert_or_assign(decision.offer, *std::move(active_));
   const std::string job = decision.job;
   decisions_[job] = std::move(decision);
   postponed_.erase(job);

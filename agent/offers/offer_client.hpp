@@ -26,6 +26,7 @@ class OfferClient {
     ModelOffer offer;
     std::string job_text;
     std::shared_ptr<const Bytes> file;
+    std::uint64_t first_held_offer = 0;  ///< see BoardModel
   };
 
   explicit OfferClient(Decisions decisions = {}) : decisions_(std::move(decisions)) {}
@@ -44,7 +45,8 @@ class OfferClient {
   std::optional<Fetched> take_fetched();
   /// Continues the download with the parameters, or after them with the backbone.
   void fetch_more();
-  /// `decision` has the id of the offer. The offer is not fetched again.
+  /// `decision` has the id of the offer. The offer is not fetched again. After the outcome Waiting,
+  /// take_fetched() returns it once more when its review is over.
   void decide(BoardModel decision);
   /// Like decide(), for a board that must not show that it lacks its data. It keeps the file, and
   /// take_postponed() returns that after growing waits, while it is the job's last decision.
@@ -69,6 +71,7 @@ class OfferClient {
   std::vector<BoardModel> failures() const;
   /// True if a download is in progress, or should begin by `now`.
   bool fetches(Instant now) const;
+  bool waits_for_others() const;
   bool decides() const { return active_ && active_->stage != Stage::Fetching; }
 
  private:
@@ -103,6 +106,7 @@ class OfferClient {
   std::vector<ModelOffer> offers_;
   std::map<std::uint64_t, Failure> failures_;   // by the id of the offer
   std::map<std::string, Postponed> postponed_;  // by job
+  std::map<std::uint64_t, Download> waiting_;   // by the id of the offer
   std::optional<Download> active_;
   PieceSize piece_;
 };

@@ -90,6 +90,16 @@ bool has_room_for(ByteView file, const BoardModels& files) {
   return written && remove_file(path);
 }
 
+/// The ids of offers count milliseconds, on the coordinator's clock.
+Candidate::Hold hold_for(const OfferClient::Fetched& fetched) {
+  // The runs of a timer do not end exactly seven days apart.
+  constexpr std::chrono::milliseconds kWeek = std::chrono::hours(7 * 24 - 12);
+  const std::uint64_t first = fetched.first_held_offer;
+  const bool is_over =
+      first != 0 && fetched.offer.id >= first + static_cast<std::uint64_t>(kWeek.count());
+  return is_over ? Candidate::Hold::Over : Candidate::Hold::Applies;
+}
+
 }  // namespace offered_model_detail
 
 OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo& board,
@@ -101,6 +111,9 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
     return result_of(OfferOutcome::Failed,
                      "the agent cannot read the job that trained this model; update the agent");
   const bool is_private = board.config.privacy.epsilon_max || job->privacy.enabled();
+  // Such a board must not show whether it can compare.
+  if (is_private && offer.review == OfferReview::Open)
+    return {{OfferOutcome::Waiting, "the board waits for the other boards"}, true};
   ByteView file = *fetched.file;
   std::optional<Bytes> completed;
   if (file.size() < offer.bytes) {
@@ -123,6 +136,10 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   candidate->labels.emplace_back(kRunNameKey, offer.run_name);
   candidate->forced = offer.forced;
   candidate->new_normal = offer.new_normal;
+  candidate->review = offer.review;
+  candidate->first_loss = offer.first_loss;
+  // A board that hides its decisions could not tell the owner of a hold.
+  if (!is_private) candidate->hold = hold_for(fetched);
   candidate->probe = [&](const DataSpec& inputs) {
     return probe_inputs(board.config, offer.job, inputs);
   };

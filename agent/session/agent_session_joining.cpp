@@ -285,7 +285,7 @@ void AgentSession::on_message(Instant now, const Refuse& refuse) {
     case RefusalReason::DataMismatch:
       if (refuse.serving) return decline(now, {Ending::Refused, said}, {});
       return end_.exit(Ending::Refused, said);
-    case RefusalReason::NameMismatch: return end_.exit(Ending::Refused, said);
+    case RefusalReason::NameMismatch: return end_.exit(Ending::Refused, refuse.text);
     case RefusalReason::NameTaken:
       if (joining_.name_taken(now, said)) end_.exit(Ending::Refused, said);
       return;

@@ -1,6 +1,7 @@
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
 #include "cli/qr_code.hpp"
+#include "coordinator/config/page_address.hpp"
 #include "coordinator/control/round_rows.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/terminal.hpp"
@@ -19,8 +20,8 @@ std::string links_json(const std::vector<std::string>& links) {
 std::string page_text(const std::vector<std::string>& links) {
   std::string text;
   for (const std::string& link : links) text += link + "\n";
-  const bool others_reach_it = links.front().find("?key=") != std::string::npos;
-  if (!others_reach_it) {
+  const auto address = parse_page_address(links.front().substr(0, links.front().find('?')));
+  if (address && address->is_loopback()) {
     log_info(
         "the page is only reachable from this machine; to reach it from other devices, set page = "
         "\"http://0.0.0.0:7380\" in the coordinator's configuration and restart the coordinator");

@@ -226,7 +226,8 @@ void add_start_command(CommandLine& line) {
       "--wait", options->command.wait,
       "Wait for any active run to end, then start the new run and wait for it; exit with an "
       "error if it does not finish, and with 12 if its model is not clearly better than the "
-      "trivial answer or is withheld (a board took no part, a class was lost, the loss has risen, "
+      "trivial answer, is declined by the boards, or is withheld (a board took no part, a class "
+      "was lost, the loss has risen, "
       "or a backup was restored)");
   command.flag("--fresh", options->command.fresh,
                "Train a new model, even if the job would continue its last one");

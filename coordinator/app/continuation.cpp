@@ -86,7 +86,8 @@ EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& mod
       earlier.offered[run->job] = *run;
   for (const RunResult& run : runs) {
     if (run.state == RunStatus::Done) earlier.failing.insert(run.job);
-    if (run.good) earlier.failing.erase(run.job);
+    const JobRecord* job = models.deployments().job(run.job);
+    if (run.good && (job == nullptr || !job->is_declined(run.id))) earlier.failing.erase(run.job);
   }
   return earlier;
 }

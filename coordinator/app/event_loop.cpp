@@ -59,6 +59,7 @@ void EventLoop::turn() {
   if (training_) training_->turn();
   const Instant now = steady_now();
   look_at_connections(now);
+  service_.models().close_reviews(now);
   life_.tick(now);
   advance();
   follow_download(now);

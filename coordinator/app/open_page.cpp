@@ -73,7 +73,6 @@ Result<std::unique_ptr<PageServer>> open_server(PageServer::Setup setup, PageFee
 
 std::vector<std::string> links_of(const PageAddress& address, const std::string& key) {
   const std::string end = ":" + std::to_string(address.port) + "/";
-  if (address.is_loopback()) return {"http://" + address.host + end};
   std::vector<std::string> hosts{address.host};
   if (address.listens_at() == "0.0.0.0") {
     hosts = own_hosts();
@@ -89,14 +88,11 @@ std::vector<std::string> links_of(const PageAddress& address, const std::string&
 
 Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_file,
                       OpenedPage& page) {
-  PageServer::Setup setup{*parse_page_address(config.page), own_hosts(), "",
+  auto key = page_key(page_key_path(fleet_file));
+  if (!key) return key.error();
+  PageServer::Setup setup{*parse_page_address(config.page), own_hosts(), *std::move(key),
                           !service_state_folder().empty()};
   setup.own_hosts.push_back(host_name());
-  if (!setup.address.is_loopback()) {
-    auto key = page_key(page_key_path(fleet_file));
-    if (!key) return key.error();
-    setup.key = std::move(*key);
-  }
   auto server = open_server(setup, *page.feed);
   if (!server) return server.error();
   page.server = std::move(*server);
@@ -104,9 +100,8 @@ Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_
   page.links = links_of(address, setup.key);
   if (address.port != setup.address.port && setup.address.port != 0)
     log_info("port {} is in use, perhaps by another coordinator", setup.address.port);
-  log_info(
-      "the status page is at {}{}", address.text(),
-      address.is_loopback() ? "" : "; `signet page` prints a link that includes the access key");
+  log_info("the status page is at {}; `signet page` prints a link that includes the access key",
+           address.text());
   return {};
 }
 

@@ -121,6 +121,7 @@ void Server::show_unreadable(const Error& error) {
 
 bool Server::idle() {
   reserved_.reset();
+  runs_.follow_reviews();
   if (steady_now() < next_look_) return true;
   next_look_ = steady_now() + kLookForDeletedEvery;
   runs_.forget_deleted_runs();

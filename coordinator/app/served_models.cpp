@@ -36,6 +36,22 @@ FinishedRun finished_run(const Job& job, std::uint64_t number, std::int64_t time
           .normal_class = job.data.normal_class};
 }
 
+/// The first loss is the scale of the others. That of a continued run is too low for this.
+TrainingLosses losses_of(const StatusAnswer& status, const Job& job, const JobRecord* known) {
+  TrainingLosses losses{std::string(loss_kind_name(job.model.loss)),
+                        status.quality.start_train_loss, status.quality.end_train_loss};
+  if (!status.continued.empty() && known != nullptr) losses.first = known->losses.first;
+  return losses;
+}
+
+/// Spoiled data may raise the first loss of a run, and the margins with it.
+void lower_first_loss(const TrainingLosses& own, const JobRecord* known, ModelOffer& offer) {
+  if (!offer.first_loss) return;
+  const double first = own.first.value_or(*offer.first_loss);
+  offer.first_loss =
+      known != nullptr ? std::min(first, known->losses.first.value_or(first)) : first;
+}
+
 /// Leaves out boards that were revoked or renamed since. Fails like parse_job().
 Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
                                     const RunFolders& folders, const ModelServer& models) {
@@ -48,6 +64,9 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
     if (job->data.gathers_classes) gathered.push_back(one.name);
   attendance.run.alike_classes = alike_classes(gathered);
   attendance.run.loss_has_risen = run.status.model_outcome == ModelOutcome::LossHasRisen;
+  attendance.run.losses = losses_of(run.status, *job, models.deployments().job(run.status.job));
+  attendance.run.compares_losses = run.status.quality.boards == 0 && !job->privacy.enabled() &&
+                                   !takes_labels_from_periods(job->data);
   attendance.run.is_useful = has_useful_model(run.status);
   for (const AgentAnswer& agent : run.agents) {
     const bool is_in = run.participants.contains(agent.name);
@@ -98,6 +117,7 @@ Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServe
   auto offer = offer_of(*run, folders.offered_file(number));
   if (!offer) return offer.error();
   offer->automatic = true;
+  lower_first_loss(attendance->run.losses, models.deployments().job(run->status.job), offer->offer);
   offer->odd_boards = attendance->held_back;
   log_info("offering the model of run {} to all boards", number);
   return models.offer(*std::move(offer), *attendance);
@@ -114,6 +134,10 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
       order.new_normal && job && job->data.series.derive != Derive::Running)
     return Error{ErrorKind::Mismatch,
                  "--new-normal is for jobs that find anomalies in tables; use --force"};
+  const JobRecord* job = models.deployments().job(run->status.job);
+  if (job != nullptr && job->is_declined(run->status.id) && !order.force && !order.new_normal)
+    return Error{ErrorKind::Denied, "the boards have declined the model of run " + run->status.id +
+                                        "; to use it anyway, add --force"};
   auto offer = offer_of(*run, folders.offered_file(order.number));
   if (!offer) return offer.error();
   offer->boards = order.boards;
@@ -125,7 +149,6 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
   // A trial on some boards accepts no loss for the others.
   if (!order.boards.empty()) return models.offer(*std::move(offer));
   // Going back to an earlier model does not bring back boards that the job has let go.
-  const JobRecord* job = models.deployments().job(run->status.job);
   const bool goes_back =
       job != nullptr && job->good_run >= order.number && run->status.withheld.empty();
   const auto attendance = attendance_in(*run, order.number, folders, models);

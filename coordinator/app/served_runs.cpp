@@ -28,6 +28,7 @@ std::unique_ptr<RunArchive::Reservation> ServedRuns::reserve(std::uint64_t numbe
 }
 
 void ServedRuns::list(RunResult run) {
+  declined_.erase(run.id);
   const auto listed = std::ranges::find(runs_, run.id, &RunResult::id);
   (listed == runs_.end() ? runs_.emplace_back() : *listed) = std::move(run);
   service_.set_runs(runs_);
@@ -91,6 +92,24 @@ void ServedRuns::forget_deleted_runs() {
   if (std::erase_if(runs_, is_gone) == 0) return;
   service_.set_runs(runs_);
   if (loop_.view().last_run() && is_gone(loop_.view().last_run()->result)) show_last_run();
+}
+
+void ServedRuns::follow_reviews() {
+  std::set<std::string> declined;
+  for (const auto& [name, job] : service_.models().deployments().record().jobs)
+    declined.insert(job.declined_runs.begin(), job.declined_runs.end());
+  if (declined.empty() && declined_.empty()) return;
+  bool has_changed = false;
+  for (RunResult& run : runs_) {
+    const bool was_good = run.good;
+    if (!declined.contains(run.id)) {
+      run.good = declined_.erase(run.id) > 0 || run.good;
+    } else if (std::exchange(run.good, false)) {
+      declined_.insert(run.id);
+    }
+    has_changed = has_changed || run.good != was_good;
+  }
+  if (has_changed) service_.set_runs(runs_);
 }
 
 void ServedRuns::delete_old_runs() {

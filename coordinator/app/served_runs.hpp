@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "coordinator/app/event_loop.hpp"
@@ -25,6 +27,8 @@ class ServedRuns {
   void refresh(std::uint64_t number);
   void show_last_run();
   void forget_deleted_runs();
+  /// Lists the runs that the boards have declined as not good.
+  void follow_reviews();
   /// Applies keep_runs.
   void delete_old_runs();
   /// Keeps the page from reading the run's state file, and thus from locking it.
@@ -35,6 +39,7 @@ class ServedRuns {
   EventLoop& loop_;
   const RunFolders& folders_;
   std::vector<RunResult> runs_;
+  std::set<std::string> declined_;  // the ids of runs that are not good only for that reason
 };
 
 }  // namespace signet

@@ -1,6 +1,7 @@
 #include "coordinator/app/service.hpp"
 
 #include <filesystem>
+#include <functional>
 #include <utility>
 
 #include "coordinator/config/config_keys.hpp"
@@ -12,6 +13,7 @@
 #include "core/platform/clock.hpp"
 #include "core/platform/log.hpp"
 #include "core/platform/net/control_sockets.hpp"
+#include "core/platform/net/socket_owner.hpp"
 #include "core/platform/process/process.hpp"
 #include "core/wire/codec.hpp"
 
@@ -25,8 +27,23 @@ void warn_of_plain_network(const CoordinatorConfig& config) {
         "encryption is off: any machine that reaches {} can take part in training and read the "
         "traffic; turn encryption off only in a trusted network",
         config.listen);
-  log_info("traffic is not encrypted, because {} only accepts connections from this machine",
-           config.listen);
+  log_info("traffic is not encrypted, because {} only admits this user and root", config.listen);
+}
+
+/// Logs the refusal too, once a minute at most.
+std::function<std::vector<Bytes>()> refusal_of_strangers() {
+  return [next_log = Instant::min()]() mutable {
+    const std::string why =
+        "without keys, the coordinator admits only agents of its own user and of root; set "
+        "encryption = \"on\" in its configuration, and let the agent join with a token from "
+        "`signet token`";
+    if (steady_now() >= next_log) {
+      next_log = steady_now() + std::chrono::minutes(1);
+      log_warning("a connection was refused: {}", why);
+    }
+    // Agents of 0.11 know no other reason that ends them whatever their state.
+    return encode(Refuse{RefusalReason::NameMismatch, why, {}});
+  };
 }
 
 CoordinatorConfig with_state(CoordinatorConfig config, std::string state) {
@@ -63,16 +80,21 @@ Service::Service(CoordinatorOptions options, const CoordinatorConfig& config, st
 }
 
 std::optional<Failure> Service::open_ports(std::size_t dimension) {
-  std::optional<CoordinatorTransport::Encryption> encryption;
-  if (encrypts(config_)) {
+  CoordinatorTransport::Options options{config_.listen, frame_max(dimension)};
+  const bool checks_users =
+      config_.encryption == config::EncryptionMode::Auto && !encrypts(config_);
+  if (checks_users && tells_socket_owners()) {
+    options.refuse_stranger = refusal_of_strangers();
+  } else if (config_.encryption != config::EncryptionMode::Off) {
+    if (checks_users)
+      log_info("agents need keys, because this system does not tell who owns a connection");
     no_core_dumps_.emplace();
     auto fleet = open_fleet(fleet_path(config_, {}));
     if (!fleet) return Failure{ExitCode::State, fleet.error()};
     fleet_.emplace(std::move(*fleet));
-    encryption = std::move(fleet_->encryption);
+    options.encryption = std::move(fleet_->encryption);
   }
-  auto transport =
-      CoordinatorTransport::open({config_.listen, frame_max(dimension), 64, std::move(encryption)});
+  auto transport = CoordinatorTransport::open(options);
   if (!transport) return Failure{ExitCode::Network, transport.error()};
   transport_ = std::move(*transport);
   Registrar* registrar = fleet_ ? fleet_->registrar.get() : nullptr;

@@ -72,8 +72,8 @@ Keys make_keys() {
   keys.word<config::EncryptionMode>(
       {"encryption",
        "\"on\": encrypt all traffic and authenticate agents. \"off\": do neither (for trusted "
-       "networks only). \"auto\": like \"on\", unless the coordinator listens only on a loopback "
-       "address."},
+       "networks only). \"auto\": like \"on\", but on a loopback address under Linux, the "
+       "coordinator admits only its own user and root, without keys."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"fleet",

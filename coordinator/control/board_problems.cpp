@@ -114,10 +114,9 @@ class Search {
       add(Problem::NotArrived, board);
   }
 
-  /// The id of an offer is its time in milliseconds, or more.
   bool is_old_offer(const std::string& board) const {
-    const std::uint64_t id = facts_.deployments.newest_for(board).at(name_)->offer.id;
-    return facts_.time - static_cast<std::int64_t>(id / 1000) >= kArrivalMax.count();
+    const ModelOffer& offer = facts_.deployments.newest_for(board).at(name_)->offer;
+    return facts_.time - offer.time() >= kArrivalMax.count();
   }
 
   /// If most boards keep their models, the job does not learn any more.

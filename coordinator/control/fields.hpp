@@ -188,6 +188,7 @@ void each_quality_field(Answer& a, Visit&& visit) {
   visit.later("balanced_accuracy", a.score.balanced_accuracy);
   visit.later("trivial_balanced_accuracy", a.trivial.balanced_accuracy);
   visit.later("loss_has_risen", a.loss_has_risen);
+  visit.later("end_train_loss", a.end_train_loss);
   each_finding_field(a, visit);
 }
 

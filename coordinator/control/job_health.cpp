@@ -53,6 +53,8 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
       job != nullptr ? board_problems(facts, name, *job, is_bad) : std::map<Problem, Affected>();
   std::vector<JobProblem> problems;
   if (is_bad) problems.push_back(problem_of_run(*last, facts.deployments, boards));
+  if (const SavedOffer* declined = is_bad ? nullptr : facts.deployments.declined_offer(name))
+    problems.push_back(problem_of_review(*declined, *job));
   // Only the wait of a first run has no end.
   if (job == nullptr && runs.waiting != nullptr)
     problems.push_back(problem_of_wait(*runs.waiting, facts.time - runs.waiting->time));
@@ -96,11 +98,12 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
   health.healthy = std::ranges::none_of(health.problems, &JobProblem::needs_action);
   const JobRecord* job = facts.deployments.job(name);
   if (job != nullptr) health.boards = job->boards.size();
-  if (job != nullptr && job->good_run != 0) {
-    health.good_run = std::to_string(job->good_run);
-    health.good_time = job->good_time;
+  if (job != nullptr && job->accepted_run() != 0) {
+    const std::int64_t time = job->is_last_offer_declined() ? job->earlier_time : job->good_time;
+    health.good_run = std::to_string(job->accepted_run());
+    health.good_time = time;
     health.text = "last good run " +
-                  time_text(static_cast<double>(facts.time) - static_cast<double>(job->good_time)) +
+                  time_text(static_cast<double>(facts.time) - static_cast<double>(time)) +
                   " ago (run " + health.good_run + ")";
   }
   health.overdue_after_s = facts.deployments.schedule(name).overdue_after_s;

@@ -81,7 +81,7 @@ bool loses_to_trivial(const BoardModel& model, const JobRecord* job, const std::
 }
 
 ModelAnswer in_use(const BoardModel& model) {
-  ModelAnswer answer{model.job, model.unchecked ? ModelState::Unchecked : ModelState::Current};
+  ModelAnswer answer{model.job, ModelState::Current};
   if (model.run == RunId{}) return answer;
   answer.id = model.run_name;
   answer.run = to_hex(model.run.value);
@@ -99,6 +99,7 @@ void set_outcome(const BoardModel& model, ModelAnswer& answer) {
   if (model.outcome == OfferOutcome::Declined) answer.state = ModelState::Declined;
   if (model.outcome == OfferOutcome::Failed) answer.state = ModelState::Failed;
   if (model.outcome == OfferOutcome::Private) answer.state = ModelState::Private;
+  if (model.outcome == OfferOutcome::Waiting) answer.state = ModelState::Pending;
   answer.reason = model.reason;
   answer.check = model.check;
 }
@@ -173,6 +174,8 @@ std::vector<Problem> problems_of(const ModelAnswer& model) {
   if (model.state == ModelState::Declined && model.run.empty())
     problems.push_back(Problem::NoModel);
   // A board that declines a rollback has the newer model.
+  if (model.check == OfferCheck::WorseNight && !model.is_rollback)
+    problems.push_back(Problem::WorseNight);
   const bool stays_behind = model.declines >= kDeclinesMin && !model.is_rollback;
   if (stays_behind && !model.run.empty() && model.state != ModelState::OtherData)
     problems.push_back(Problem::Declined);

@@ -147,6 +147,17 @@ Words of_declined(const Affected& affected, const JobRecord& job) {
           "signet models"};
 }
 
+Words of_worse_night(const Affected& affected, const JobRecord& job) {
+  const std::string names = names_text(affected.boards, kBoardsNamed);
+  Words words{"a much worse night than the last good one: " + names};
+  if (job.is_last_offer_declined()) return words;  // The run has the remedy.
+  words.remedy = "Check the sensors and the newest rows of " + names +
+                 ", and correct the log. Until then, the old model stays in use. If the data are "
+                 "correct, run";
+  words.command = deploy(job.good_run) + " --force" + arguments(affected.boards);
+  return words;
+}
+
 /// The command must not end a rollback, so it deploys the model that the board is offered.
 Words of_lasting_anomaly(const Affected& affected, const std::string& job,
                          const Deployments& deployments) {
@@ -206,6 +217,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::NotInModel: return {"the model lacks " + names};
     case Problem::Reconnecting: return {"expected to reconnect within minutes: " + names};
     case Problem::OddData: return of_odd_data(affected, name, deployments);
+    case Problem::WorseNight: return of_worse_night(affected, job);
     case Problem::SlowRows:
       return {"slower rows are left out: " + names,
               "Add data.interval to the job, with the value of its data.row_interval."};
@@ -224,7 +236,8 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
               "signet token"};
     case Problem::NoModel:
       return {"no model: " + names, "Put the last good model into use with",
-              deploy(job.good_run) + " --force" + arguments(affected.boards)};
+              deploy(job.accepted_run() != 0 ? job.accepted_run() : job.good_run) + " --force" +
+                  arguments(affected.boards)};
     case Problem::NotArrived:
       return {"the model has not arrived: " + names, on + "run",
               "sudo systemctl restart signet-agent"};
@@ -311,6 +324,12 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobRecor
         accept};
   if (why.loss_has_risen)
     return {cause, "Check the boards' data and the job's learning rate, then start the job again."};
+  if (why.loss_is_worse && why.absent.empty())
+    return {cause,
+            "Check the sensors and the newest rows on all boards, then start the job again. If "
+            "they are correct, " +
+                command,
+            accept};
   const auto& days = job.last.withhold_days;
   if (boards_have_remedy || !is_withheld_for(job, days.value_or(kUsualDays))) return {cause};
   if (!days && why.lost.empty())
@@ -396,6 +415,21 @@ JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
           .needs_action = needs_action,
           .remedy = std::move(remedy),
           .command = std::move(command)};
+}
+
+JobProblem problem_of_review(const SavedOffer& offer, const JobRecord& job) {
+  using remedies_detail::deploy;
+  const std::string back =
+      offer.taken_by == 0 || job.earlier_run == 0
+          ? ""
+          : " `" + deploy(job.earlier_run) + " --force` returns all boards to the last good model.";
+  return {.kind = Problem::BadRun,
+          .text = "run " + offer.offer.run_name + " was declined by " +
+                  names_text(offer.declined_by, kBoardsNamed),
+          .remedy = "Check the newest rows and labels in all logs, then start the job again." +
+                    back + " If the data are correct, `" + deploy(job.good_run) +
+                    " --force` puts the model into use anyway. This shows the boards' reasons",
+          .command = "signet models"};
 }
 
 JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s) {

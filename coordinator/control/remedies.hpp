@@ -21,6 +21,9 @@ JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::
 JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
                           const std::map<Problem, Affected>& boards);
 
+/// The problem of a job whose last good run the boards have declined in this `offer`.
+JobProblem problem_of_review(const SavedOffer& offer, const JobRecord& job);
+
 /// The problem of a first `run` that has waited for its boards for `waited_s`. It needs no action
 /// at first, because even connected boards take a while to join.
 JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s);

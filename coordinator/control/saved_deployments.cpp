@@ -28,6 +28,17 @@ void each_offer_field(Offer& o, Visit&& visit) {
   visit("boards", o.boards);
   visit("path", o.path);
   visit("job_text", o.job_text);
+  visit.later("review", o.offer.review);
+  visit.later("declined_by", o.declined_by);
+  visit.later("taken_by", o.taken_by);
+  visit.later("first_loss", o.offer.first_loss);
+}
+
+template <typename Losses, typename Visit>
+void each_loss_field(Losses& l, Visit&& visit) {
+  visit.later("loss_kind", l.kind);
+  visit.later("first_loss", l.first);
+  visit.later("last_loss", l.last);
 }
 
 template <typename Model, typename Visit>
@@ -39,7 +50,6 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
   visit("run", m.run.value);
   visit("run_name", m.run_name);
   visit("since", m.since);
-  visit("unchecked", m.unchecked);
   visit("accuracy", m.score.accuracy);
   visit("loss", m.score.loss);
   visit("mean_error", m.score.mean_error);
@@ -95,6 +105,8 @@ void each_finished_field(Run& r, Visit&& visit) {
   visit.later("alike_classes", r.alike_classes);
   visit.later("unmeasured", r.classes.unmeasured);
   visit.later("normal_class", r.normal_class);
+  visit.later("compares_losses", r.compares_losses);
+  each_loss_field(r.losses, visit);
 }
 
 template <typename Name, typename Schedule, typename Visit>
@@ -125,6 +137,11 @@ void each_job_field(Name& name, Record& job, Visit&& visit) {
   visit.later("classes", job.classes.recalls);
   visit.later("settings", job.settings);
   visit("withheld_since", job.withheld_since);
+  visit.later("worse_since", job.worse_since);
+  visit.later("declined_runs", job.declined_runs);
+  visit.later("earlier_run", job.earlier_run);
+  visit.later("earlier_time", job.earlier_time);
+  each_loss_field(job.losses, visit);
 }
 
 Json json_of(const std::string& name, const JobRecord& job) {
@@ -186,7 +203,7 @@ bool read_model(const Json& json, BoardModel& model) {
   unsigned outcome = 0;
   FieldReader reader{json, ""};
   each_model_field(model, outcome, reader);
-  if (!reader.wrong.empty() || outcome > static_cast<unsigned>(OfferOutcome::Private)) return false;
+  if (!reader.wrong.empty() || outcome > static_cast<unsigned>(OfferOutcome::Waiting)) return false;
   model.outcome = static_cast<OfferOutcome>(outcome);
   return true;
 }

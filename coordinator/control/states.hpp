@@ -86,7 +86,8 @@ inline constexpr std::array kHindranceWords{
     "", "other", "rest", "heat", "missing_file", "unanswered_alarms", "trainer", "trainer_data"};
 static_assert(kHindranceWords.size() == static_cast<std::size_t>(kLastHindrance) + 1);
 
-inline constexpr std::array kOfferCheckWords{"", "not_compared", "data_not_finite"};
+inline constexpr std::array kOfferCheckWords{"", "not_compared", "data_not_finite", "worse_night"};
+inline constexpr std::array kOfferReviewWords{"", "open", "passed", "declined"};
 
 enum class KeyState { NoKeys, Enrolled, Revoked };
 inline constexpr std::array kKeyStateWords{"", "enrolled", "revoked"};
@@ -95,8 +96,7 @@ inline constexpr std::array kKeyStateWords{"", "enrolled", "revoked"};
 enum class ModelState {
   Unknown,
   Current,    ///< the board has taken the newest offer, or there is none
-  Unchecked,  ///< it uses the job's first model, which it wrote during a run without an offer
-  Pending,    ///< it has not answered the newest offer yet
+  Pending,    ///< it has not decided on the newest offer yet
   Declined,   ///< it keeps its model, or has none
   OtherData,  ///< it is not one of the job's boards, and its data lack the model's inputs
   Failed,     ///< it could not take the offer, and will try again
@@ -104,14 +104,14 @@ enum class ModelState {
   NoFiles,    ///< its agent saves no models
   HeldBack,   ///< it does not get the newest offer, because its data are odd
 };
-inline constexpr std::array kModelStateWords{"",         "current",    "unchecked", "pending",
-                                             "declined", "other_data", "failed",    "private",
-                                             "no_files", "held_back"};
+inline constexpr std::array kModelStateWords{"",         "current",    "pending",
+                                             "declined", "other_data", "failed",
+                                             "private",  "no_files",   "held_back"};
 
 /// What a job or a board needs attention for, the worst first; remedies.cpp has the words.
 enum class Problem {
   Unknown,
-  BadRun,          ///< the last run has failed, is withheld, or gave no useful model
+  BadRun,          ///< the last run has failed, is withheld or declined, or gave no useful model
   WaitsForBoards,  ///< the first run has not begun
   CannotSave,      ///< the coordinator cannot write its files
   Overdue,         ///< no run has begun for longer than the owner expects
@@ -129,6 +129,7 @@ enum class Problem {
   NotInModel,    ///< the job needs all its boards, but its model was offered without this one
   Reconnecting,  ///< it is far and not connected, but its next attempt is not overdue
   OddData,
+  WorseNight,  ///< it keeps its model, because its error is far above that of its last good night
   AlikeClasses,
   SlowRows,  ///< the job leaves out many of its rows
   NoNewData,
@@ -159,6 +160,7 @@ inline constexpr std::array kProblemWords{"",
                                           "not_in_model",
                                           "reconnecting",
                                           "odd_data",
+                                          "worse_night",
                                           "alike_classes",
                                           "slow_rows",
                                           "no_new_data",
@@ -192,6 +194,9 @@ inline StateWords words_of(Hindrance /*any*/) {
 }
 inline StateWords words_of(OfferCheck /*any*/) {
   return kOfferCheckWords;
+}
+inline StateWords words_of(OfferReview /*any*/) {
+  return kOfferReviewWords;
 }
 inline StateWords words_of(KeyState /*any*/) {
   return kKeyStateWords;

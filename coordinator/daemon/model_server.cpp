@@ -125,6 +125,11 @@ void ModelServer::send(const PeerId& peer, const ModelMessage& message) {
 
 // --- offers ---------------------------------------------------------------------------------
 
+void ModelServer::close_reviews(Instant now) {
+  changed_ |= server_.close_reviews(now, unix_time());
+  perform_actions();
+}
+
 void ModelServer::close_run() {
   server_.close_run();
   perform_actions();

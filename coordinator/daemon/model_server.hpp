@@ -24,6 +24,8 @@ class ModelServer {
   /// Loads the deployments of `folder`, and saves all changes there. A damaged file is renamed.
   /// Fails like load_deployments().
   Status keep_in(const std::string& folder);
+  /// See OfferServer::close_reviews(). Call it in each turn of the loop.
+  void close_reviews(Instant now);
   /// Saves the reports of boards, if that is due or `at_once`.
   void save_reports(Instant now, bool at_once = false);
 

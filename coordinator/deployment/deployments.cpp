@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/from_text.hpp"
+#include "core/base/margins.hpp"
 
 namespace signet {
 namespace deployments_detail {
@@ -59,8 +60,7 @@ bool is_only_of(const ClassRecall& known, const std::vector<std::string>& boards
 
 /// `model` is the one that the board uses for the offer's job.
 bool is_held_back(const SavedOffer& offer, const std::string& board, const BoardModel& model) {
-  const bool has_other_model =
-      model.run != RunId{} && model.run != offer.offer.run && !model.unchecked;
+  const bool has_other_model = model.run != RunId{} && model.run != offer.offer.run;
   return has_other_model && std::ranges::count(offer.odd_boards, board) > 0;
 }
 
@@ -71,6 +71,14 @@ std::vector<std::string> JobRecord::lacking_boards() const {
   for (const auto& [name, board] : boards)
     if (board.in_model && !board.last.attendance.took_part()) names.push_back(name);
   return names;
+}
+
+bool JobRecord::has_worse_loss() const {
+  const TrainingLosses& now = last.losses;
+  const bool is_comparable =
+      last.compares_losses && last.settings == settings && now.kind == losses.kind;
+  return is_comparable && now.last && losses.last &&
+         is_far_higher_loss(*now.last, *losses.last, losses.first);
 }
 
 bool SavedOffer::is_for(const std::string& board) const {
@@ -95,8 +103,18 @@ bool Deployments::add(SavedOffer offer, std::int64_t now) {
   record_.last_id = std::max(record_.last_id + 1,
                              static_cast<std::uint64_t>(std::max<std::int64_t>(now, 0)) * 1000);
   offer.offer.id = record_.last_id;
-  if (const auto known = record_.jobs.find(added.job); known != record_.jobs.end())
+  const JobRecord* of_job = job(added.job);
+  const bool is_new = offer.automatic || of_job == nullptr ||
+                      from_text<std::uint64_t>(added.run_name) > of_job->good_run;
+  if (!is_new || !offer.boards.empty() || added.forced || !has_rival(added))
+    offer.offer.review = OfferReview::None;
+  for (SavedOffer& one : record_.offers)
+    if (offer.boards.empty() && one.offer.job == added.job && one.offer.review == OfferReview::Open)
+      judge(one);
+  if (const auto known = record_.jobs.find(added.job); known != record_.jobs.end()) {
     known->second.last_offer = record_.last_id;
+    if (offer.boards.empty()) std::erase(known->second.declined_runs, added.run_name);
+  }
   record_.offers.push_back(std::move(offer));
   drop_superseded();
   return true;
@@ -167,8 +185,15 @@ void Deployments::add_run(const RunAttendance& run, bool good) {
   if (run.run.is_useful && !known.lacking_boards().empty() &&
       (known.withheld_since == 0 || known.withheld_since > run.run.time))
     known.withheld_since = run.run.time;
+  if (known.has_worse_loss() && (known.worse_since == 0 || known.worse_since > run.run.time))
+    known.worse_since = run.run.time;
   if (!good) return;
-  known.withheld_since = 0;
+  known.withheld_since = known.worse_since = 0;
+  known.losses = run.run.losses;
+  if (known.good_run != run.run.number && !known.is_last_offer_declined()) {
+    known.earlier_run = known.good_run;
+    known.earlier_time = known.good_time;
+  }
   known.good_run = run.run.number;
   known.good_time = run.run.time;
   known.classes = (run.run.number == known.last.number ? known.last : run.run).classes;
@@ -323,13 +348,14 @@ std::map<std::string, const SavedOffer*> Deployments::newest_for(const std::stri
 }
 
 std::vector<ModelOffer> Deployments::offers_for(const std::string& board) const {
+  const auto weight = [this](const SavedOffer& one) {
+    return one.offer.review == OfferReview::Declined ? 0 : users(one.offer.run);
+  };
   std::vector<ModelOffer> offers;
   for (const auto& [job, newest] : newest_for(board)) {
     const SavedOffer* usual = newest;
     for (const SavedOffer& one : record_.offers)
-      if (one.offer.job == job && applies(one, board) &&
-          users(one.offer.run) > users(usual->offer.run))
-        usual = &one;
+      if (one.offer.job == job && applies(one, board) && weight(one) > weight(*usual)) usual = &one;
     if (usual != newest && !newest->offer.forced) offers.push_back(usual->offer);
     offers.push_back(newest->offer);
   }
@@ -406,6 +432,7 @@ bool Deployments::report(const std::string& board, std::vector<BoardModel> model
     if (model.offer < deployments_detail::kReportedIdMax)
       record_.last_id = std::max(record_.last_id, model.offer);
   deployments_detail::count_declines(models, known);
+  count_decisions(board, models);
   count(known, false);
   known.models = std::move(models);
   count(known, true);
@@ -421,7 +448,8 @@ void Deployments::rename(const std::string& from, const std::string& to) {
   drop_board(to);
   if (auto entry = record_.boards.extract(from)) record_.boards[to] = std::move(entry.mapped());
   for (SavedOffer& one : record_.offers)
-    for (auto* boards : {&one.boards, &one.odd_boards}) std::ranges::replace(*boards, from, to);
+    for (auto* boards : {&one.boards, &one.odd_boards, &one.declined_by})
+      std::ranges::replace(*boards, from, to);
   for (auto& [name, known] : record_.jobs) {
     known.boards.erase(to);
     if (known.former.erase(from) > 0) known.former.insert(to);

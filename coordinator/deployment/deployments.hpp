@@ -2,7 +2,8 @@
 // each board reports whether it uses it. A job's *boards* are those that its runs wait for. A run
 // is *good* once its model was offered to all boards, automatically or by `signet deploy`. The
 // record knows which boards and classes that model has, so that withholding.hpp can tell what the
-// next model would lose.
+// next model would lose. In the *review* of a new run's offer, the boards that can compare its
+// model decide for those that cannot.
 #pragma once
 
 #include <cstdint>
@@ -28,6 +29,9 @@ struct SavedOffer {
   /// Those that were outvoted for odd data in its run. They would adapt and compare the model on
   /// those data, so they get it only if they have no other.
   std::vector<std::string> odd_boards = {};
+  /// During and after a review, the boards that have compared its model.
+  std::vector<std::string> declined_by = {};
+  std::uint64_t taken_by = 0;
 
   bool is_for(const std::string& board) const;
   bool operator==(const SavedOffer&) const = default;
@@ -73,6 +77,15 @@ struct KnownClasses {
   bool operator==(const KnownClasses&) const = default;
 };
 
+/// The training losses of a run.
+struct TrainingLosses {
+  std::string kind = {};             ///< model.loss
+  std::optional<double> first = {};  ///< of a continued run, that of the model's first run
+  std::optional<double> last = {};
+
+  bool operator==(const TrainingLosses&) const = default;
+};
+
 /// A finished run, as far as the decision on its model needs it.
 struct FinishedRun {
   std::uint64_t number = 0;
@@ -86,6 +99,8 @@ struct FinishedRun {
   bool is_useful = true;           ///< it has a model that is offered unless it is withheld
   std::string alike_classes = {};  ///< see alike_classes()
   std::string normal_class = {};   ///< "" unless the job is one for faults
+  TrainingLosses losses = {};
+  bool compares_losses = false;  ///< no board has held out samples, and the job is not exempt
 
   bool is_of_faults() const { return !normal_class.empty(); }
   bool operator==(const FinishedRun&) const = default;
@@ -104,6 +119,20 @@ struct JobRecord {
   /// The end of the first useful run with lacking_boards() since the last offer to all; 0: none.
   std::int64_t withheld_since = 0;
   std::set<std::string> former = {};  ///< boards that were given up, and whose names may return
+  TrainingLosses losses = {};         ///< of the last good run
+  /// The end of the first run with has_worse_loss() since the last good one; 0: none.
+  std::int64_t worse_since = 0;
+  std::vector<std::string> declined_runs = {};  ///< by their reviews, unless they were forced since
+  std::uint64_t earlier_run = 0;  ///< the last good run before good_run that was not declined
+  std::int64_t earlier_time = 0;
+
+  bool is_declined(const std::string& run_name) const;
+  /// True if the boards have declined good_run, which then only counts as the last offered one.
+  bool is_last_offer_declined() const { return is_declined(std::to_string(good_run)); }
+  /// good_run, or the one before if that was declined; 0: none.
+  std::uint64_t accepted_run() const { return is_last_offer_declined() ? earlier_run : good_run; }
+  /// True if the last run's training loss is far above that of the last good one.
+  bool has_worse_loss() const;
 
   /// The boards that the model last offered to all has, and that of the last run lacks.
   std::vector<std::string> lacking_boards() const;
@@ -157,8 +186,12 @@ class Deployments {
   const DeploymentRecord& record() const { return record_; }
 
   /// Gives the offer its id, and forgets those that no board needs any more. Returns false, without
-  /// a change, for an automatic offer of a file that is offered already.
+  /// a change, for an automatic offer of a file that is offered already. The offer keeps its open
+  /// review only if its run is new, it is for all boards, and one of them has a model to compare it
+  /// with.
   bool add(SavedOffer offer, std::int64_t now);
+  /// Ends the open review of an offer, by the decisions that the boards have reported so far.
+  void close_review(std::uint64_t id);
   /// Returns false if the run has no offer.
   bool withdraw(const std::string& run_name);
 
@@ -188,6 +221,8 @@ class Deployments {
   void set_schedule(const std::string& job, const JobSchedule& schedule);
   /// The name of the run whose model was last offered to all boards; "" if there is none.
   std::string deployed_run(const std::string& job) const;
+  /// The job's last offer to all boards, if its run was declined; otherwise null.
+  const SavedOffer* declined_offer(const std::string& job) const;
   /// True if `signet deploy` has made the offer, of a run before its job's last good one.
   bool is_rollback(const SavedOffer& offer) const;
   /// The board's newest offer of the job, if that is a rollback and the board uses its model;
@@ -232,6 +267,9 @@ class Deployments {
  private:
   std::size_t users(RunId run) const;
   void count(const BoardRecord& board, bool added);
+  bool has_rival(const ModelOffer& offer) const;
+  void count_decisions(const std::string& board, const std::vector<BoardModel>& models);
+  void judge(SavedOffer& saved);
   void drop_superseded();
   void drop_board(const std::string& board);
 

@@ -11,6 +11,14 @@ namespace signet {
 
 namespace {
 
+/// Until the job's last run. False if `since` is 0.
+bool has_lasted(std::int64_t since, const JobRecord& job, double days) {
+  // The runs of a weekly timer do not end exactly seven days apart.
+  constexpr double kDayS = 86400, kSlackDays = 0.5, kSlackShare = 0.1;
+  return since != 0 && static_cast<double>(job.last.time - since) >=
+                           (days - std::min(kSlackDays, kSlackShare * days)) * kDayS;
+}
+
 /// After round.withhold_days, half of the boards suffice.
 bool may_lack_boards(const JobRecord& job) {
   const auto present = std::ranges::count_if(
@@ -38,10 +46,7 @@ std::vector<LostClass> lost_in_last_run(const JobRecord& job) {
 }  // namespace
 
 bool is_withheld_for(const JobRecord& job, double days) {
-  // The runs of a weekly timer do not end exactly seven days apart.
-  constexpr double kDayS = 86400, kSlackDays = 0.5, kSlackShare = 0.1;
-  return job.withheld_since != 0 && static_cast<double>(job.last.time - job.withheld_since) >=
-                                        (days - std::min(kSlackDays, kSlackShare * days)) * kDayS;
+  return has_lasted(job.withheld_since, job, days);
 }
 
 std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const JobRecord& job) {
@@ -89,7 +94,8 @@ std::string Withholding::text() const {
   if (!absent.empty()) return without;
   if (!ahead.empty())
     return "the coordinator does not know the last model of " + names_text(ahead, kBoardsNamed);
-  return loss_has_risen ? "its training loss has risen" : "";
+  if (loss_has_risen) return "its training loss has risen";
+  return loss_is_worse ? "its training loss is far above that of the last good run" : "";
 }
 
 Withholding withholding_of(const Deployments& deployments, const std::string& job) {
@@ -99,6 +105,9 @@ Withholding withholding_of(const Deployments& deployments, const std::string& jo
   // Boards without held-out samples would take such a model unseen.
   Withholding found{.loss_has_risen = run.loss_has_risen};
   if (known->good_run == 0) return found;  // The boards have nothing to lose.
+  constexpr double kWeekDays = 7;
+  found.loss_is_worse =
+      known->has_worse_loss() && !has_lasted(known->worse_since, *known, kWeekDays);
   found.lost = lost_in_last_run(*known);
   if (run.needs_all && !may_lack_boards(*known)) found.absent = known->lacking_boards();
   if (has_same_label(*known) || run.needs_all) found.ahead = deployments.boards_ahead(job);

@@ -15,9 +15,10 @@ struct Withholding {
   std::vector<LostClass> lost = {};
   std::vector<std::string> ahead = {};  ///< see Deployments::boards_ahead()
   bool loss_has_risen = false;
+  bool loss_is_worse = false;  ///< see JobRecord::has_worse_loss(); this ends after a week
 
   bool holds() const {
-    return !absent.empty() || !lost.empty() || !ahead.empty() || loss_has_risen;
+    return !absent.empty() || !lost.empty() || !ahead.empty() || loss_has_risen || loss_is_worse;
   }
   /// The cause in a few words, such as "it was trained without 'c'"; "" unless holds().
   std::string text() const;

@@ -46,6 +46,50 @@ bool OfferServer::take_report(Instant now, Connections::Entry& sender, ModelRepo
   return changed;
 }
 
+/// After a restart of the coordinator, the boards that were connected count too.
+bool OfferServer::is_awaited(const Connections::Entry& board, const SavedOffer& offer,
+                             Instant now) const {
+  const auto& [name, connection] = board;
+  const bool is_there = connection.peer.empty()
+                            ? connection.is_returning(now)
+                            : connection.takes_offers && connection.is_connected(now);
+  const auto known = deployments_.record().boards.find(name);
+  return is_there && known != deployments_.record().boards.end() &&
+         deployments_.applies(offer, name) &&
+         std::ranges::count(known->second.models, offer.offer.id, &BoardModel::offer) == 0;
+}
+
+/// The search goes on where it has ended, because it follows each report of a large fleet.
+bool OfferServer::awaits_a_board(const SavedOffer& offer, Instant now) {
+  const Connections::ByName& boards = connections_.by_name();
+  const auto finds = [&](auto from, auto to) {
+    const auto found =
+        std::find_if(from, to, [&](const auto& board) { return is_awaited(board, offer, now); });
+    if (found != to) awaited_ = found->first;
+    return found != to;
+  };
+  const auto last = boards.lower_bound(awaited_);
+  return finds(last, boards.end()) || finds(boards.begin(), last);
+}
+
+bool OfferServer::close_reviews(Instant now, std::int64_t time) {
+  // A board may fetch and adapt a large model for many minutes.
+  constexpr std::int64_t kWaitMaxS = 3600;
+  bool has_closed = false;
+  for (const SavedOffer& saved : deployments_.record().offers) {
+    if (saved.offer.review != OfferReview::Open ||
+        (time - saved.offer.time() < kWaitMaxS && awaits_a_board(saved, now)))
+      continue;
+    deployments_.close_review(saved.offer.id);
+    has_closed = true;
+    if (saved.offer.review == OfferReview::Declined)
+      actions_.emplace_back(Note{
+          NoteLevel::Warning, "the boards have declined the model of run " + saved.offer.run_name});
+  }
+  if (has_closed) announce();
+  return has_closed;
+}
+
 void OfferServer::note_outcome(const std::string& board, const BoardModel& model) {
   const SavedOffer* offered = deployments_.find(model.offer);
   const auto known = deployments_.record().boards.find(board);

@@ -38,6 +38,9 @@ class OfferServer {
              std::int64_t time);
   bool receive(Instant now, const PeerId& peer, const std::string& key_name, ModelMessage message);
 
+  /// Closes each review once the connected boards have decided, or after an hour.
+  bool close_reviews(Instant now, std::int64_t time);
+
   /// The agents of this run stay after its end, until close_run().
   void open_run(RunId run) { open_run_ = run; }
   void close_run();
@@ -50,6 +53,8 @@ class OfferServer {
 
  private:
   bool take_report(Instant now, Connections::Entry& sender, ModelReport report);
+  bool is_awaited(const Connections::Entry& board, const SavedOffer& offer, Instant now) const;
+  bool awaits_a_board(const SavedOffer& offer, Instant now);
   void note_outcome(const std::string& board, const BoardModel& model);
   void send_offers(const Connections::Entry& to);
   void send_chunk(const Connections::Entry& to, const ModelRequest& request);
@@ -57,6 +62,7 @@ class OfferServer {
   Connections& connections_;
   Deployments& deployments_;
   RunId open_run_;
+  std::string awaited_;  // where the last search for an awaited board has ended
   std::vector<OfferAction> actions_;
 };
 

@@ -72,8 +72,7 @@ PageAccess::PageAccess(PageAddress address, std::vector<std::string> own_hosts, 
       key_(std::move(key)),
       // Cookies do not distinguish ports, and a machine may have several coordinators.
       cookie_name_("signet-" + std::to_string(address_.port)) {
-  SIGNET_CHECK((key_.empty() && address_.is_loopback()) || key_.size() >= kKeyMin,
-               "a page that others reach needs a key");
+  SIGNET_CHECK(key_.size() >= kKeyMin, "a page needs a key");
   for (std::string& host : hosts_) host = lower(host);
 }
 
@@ -97,7 +96,8 @@ bool PageAccess::has_key(const PageRequest& request) const {
 
 PageAccess::Verdict PageAccess::judge(const PageRequest& request) const {
   if (!is_own(request.host)) return Verdict::WrongHost;
-  if (key_.empty()) return Verdict::Allowed;
+  // A browser would send the cookie to the ports of other users, too.
+  if (request.is_of_owner && address_.is_loopback()) return Verdict::Allowed;
   if (same_secret(value_of(request.query, "key", '&'), key_))
     return request.for_browser ? Verdict::Remember : Verdict::Allowed;
   return has_key(request) ? Verdict::Allowed : Verdict::NeedsKey;

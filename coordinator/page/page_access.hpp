@@ -16,12 +16,13 @@ struct PageRequest {
   std::string_view authorization;  ///< header Authorization
   std::string_view query;          ///< part of the URL after the ?
   bool for_browser = true;         ///< the page itself; programs need not follow redirections
+  bool is_of_owner = false;        ///< see is_own_client()
 };
 
-/// Controls access to the page. If only this machine can connect, no key is needed. Otherwise the
-/// key must be in the link (?key=...), then in a cookie, or in "Authorization: Bearer ..." for
-/// programs. The Host header must name this machine. This prevents DNS rebinding, where scripts of
-/// another page read ours through the browser of an authorised user.
+/// Controls access to the page. On a loopback address, the coordinator's user and root need no key.
+/// Otherwise the key must be in the link (?key=...), then in a cookie, or in "Authorization: Bearer
+/// ..." for programs. The Host header must name this machine. This prevents DNS rebinding, where
+/// scripts of another page read ours through the browser of an authorised user.
 class PageAccess {
  public:
   enum class Verdict {
@@ -32,7 +33,7 @@ class PageAccess {
   };
 
   /// `own_hosts`: names and addresses of this machine, IPv6 in brackets. `key`: at least 16
-  /// characters that are valid in cookies and links; "" if none is needed, only for loopback.
+  /// characters that are valid in cookies and links.
   PageAccess(PageAddress address, std::vector<std::string> own_hosts, std::string key);
 
   Verdict judge(const PageRequest& request) const;

@@ -20,6 +20,7 @@
 #include "coordinator/page/page_json.hpp"
 #include "core/base/from_text.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/net/socket_owner.hpp"
 
 namespace signet {
 
@@ -55,6 +56,14 @@ struct Reply {
 std::string_view header(const mg_connection* connection, const char* name) {
   const char* value = mg_get_header(connection, name);
   return value == nullptr ? std::string_view() : value;
+}
+
+bool is_of_owner(const mg_request_info& request, const PageAddress& page) {
+  if (!page.is_loopback()) return false;
+  std::string own = page.listens_at();
+  std::erase_if(own, [](char one) { return one == '[' || one == ']'; });
+  return is_own_client({request.remote_addr, static_cast<std::uint16_t>(request.remote_port)},
+                       {own, static_cast<std::uint16_t>(request.server_port)});
 }
 
 bool reads_gzip(const mg_connection* connection) {
@@ -214,7 +223,8 @@ void PageServer::answer(mg_connection* connection) const {
   const std::string_view query = request.query_string == nullptr ? "" : request.query_string;
   const std::string path = request.local_uri == nullptr ? "" : request.local_uri;
   switch (access_.judge({header(connection, "Host"), header(connection, "Cookie"),
-                         header(connection, "Authorization"), query, path == "/"})) {
+                         header(connection, "Authorization"), query, path == "/",
+                         is_of_owner(request, address_)})) {
     case PageAccess::Verdict::Allowed: return answer_allowed(connection, path);
     case PageAccess::Verdict::Remember:  // relative, because a proxy may add a prefix
       return send(connection,

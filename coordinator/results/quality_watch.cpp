@@ -127,6 +127,7 @@ Quality QualityWatch::with_warnings(Quality quality) const {
   quality.targets = targets_;
   quality.is_of_network = is_of_network_;
   quality.is_of_faults = is_of_faults_;
+  quality.end_train_loss = losses_.empty() ? last_.end_train_loss : mean(losses_);
   // Without new rounds, the saved warnings still hold.
   if (losses_.empty() && !quality.warnings.empty()) return quality;
   quality.warnings.clear();

@@ -47,6 +47,10 @@ Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
     return copied.error();
   auto job = parse_stored_job(run.result.settings, run.result.state_file);
   if (!job) return job.error();
+  // A board may compare any model of such a job with its own.
+  if (job->evaluate.holdout || takes_labels_from_periods(job->data))
+    offer.review = OfferReview::Open;
+  if (external_parameters(job->model) > 0) offer.first_loss = status.quality.start_train_loss;
   return SavedOffer{offer, copy.empty() ? path : copy, text_for_offer(*std::move(job))};
 }
 

@@ -22,15 +22,38 @@ bool exceeds(double value, double other, double share) {
 
 }  // namespace margins_detail
 
+bool is_far_higher(double error, double good) {
+  constexpr double kFactor = 4;
+  return good > 0 && error > kFactor * good;
+}
+
+bool is_far_higher_loss(double loss, double good, std::optional<double> first) {
+  constexpr double kShareOfFirst = 0.02, kShareOfFall = 0.25;
+  if (good > 0) return is_far_higher(loss, good) && loss > good + kShareOfFirst * first.value_or(0);
+  return first > good && loss > good + kShareOfFall * (*first - good);
+}
+
+bool has_far_more_mistakes(const Mistakes& mistakes, double good) {
+  constexpr double kForgivenInThousand = 5;
+  // A night without a mistake may have been luck, so it counts as one with two.
+  Mistakes all = mistakes;
+  for (ClassMistakes& one : all.classes) one.wrong = one.samples;
+  const double share_of_two = all.share() - all.share_beyond_chance({}, 0);
+  return is_far_higher(mistakes.share_beyond_chance({}, kForgivenInThousand),
+                       std::max(good, share_of_two));
+}
+
 bool is_much_higher(double error, double other) {
   return margins_detail::exceeds(error, other, 0.5);
 }
 
-bool is_much_higher_loss(double loss, double other) {
-  constexpr double kNearZero = 0.001, kRatioNearZero = 100, kLogOfRatio = 0.405;
-  if (other <= 0) return !(loss <= other + kLogOfRatio) && is_slightly_higher(loss, other);
+bool is_much_higher_loss(double loss, double other, std::optional<double> first) {
+  constexpr double kNearZero = 0.001, kRatioNearZero = 100, kShareOfFall = 0.05;
+  if (other <= 0)
+    return is_slightly_higher(loss, other) &&
+           !(loss <= other + kShareOfFall * (first.value_or(other) - other));
   return is_much_higher(loss, other) &&
-         !(loss <= std::min(other + kNearZero, kRatioNearZero * other));
+         !(loss <= std::min(other + kNearZero * first.value_or(0), kRatioNearZero * other));
 }
 
 bool has_many_more_mistakes(const Mistakes& mistakes, const Mistakes& other) {

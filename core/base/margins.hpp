@@ -4,18 +4,28 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "core/base/mistakes.hpp"
 #include "core/base/model_score.hpp"
 
 namespace signet {
 
+/// True if `error` is over four times that of a `good` night, which had other samples.
+bool is_far_higher(double error, double good);
+/// The same for a loss of any unit and sign, which must also rise by a fiftieth of the `first` loss
+/// of an untrained model. If the `good` one is not positive, a quarter of its fall must be lost.
+bool is_far_higher_loss(double loss, double good, std::optional<double> first);
+/// The same for classifiers, without the mistakes that chance explains. `good` is a share.
+bool has_far_more_mistakes(const Mistakes& mistakes, double good);
+
 /// True if `error` shows real harm: it is over 1.5 times the `other` one, or NaN.
 bool is_much_higher(double error, double other);
-/// The same for the loss of a trainer, whose unit and sign are unknown. Near zero, where equally
-/// good models have any ratio, it must be a hundred times as high. If the `other` one is not
-/// positive, it is taken for a logarithm, and the loss must rise by log 1.5 and by a twentieth.
-bool is_much_higher_loss(double loss, double other);
+/// The same for the loss of a trainer, whose unit and sign are unknown. Its scale is the `first`
+/// loss of an untrained model. Equally good models have any ratio near zero, so a rise by a
+/// thousandth of that scale is forgiven, up to a hundredfold loss. If the `other` one is not
+/// positive, the loss must rise by a twentieth of its size, and of its fall from the first one.
+bool is_much_higher_loss(double loss, double other, std::optional<double> first);
 /// The same for classifiers, without the mistakes that chance explains.
 bool has_many_more_mistakes(const Mistakes& mistakes, const Mistakes& other);
 /// The same, but forgives five further mistakes in a thousand instead of one. A board's held-out

@@ -27,8 +27,9 @@ std::span<const ExitCodeRow> exit_codes() {
       {ExitCode::RunKilled, "run killed",
        "signet status or signet agents: the coordinator was killed; the run can be resumed"},
       {ExitCode::RunUseless, "run useless",
-       "signet start --wait: the run is done, but its model is not offered. The model is not "
-       "clearly better than the trivial answer, or is withheld because a board took no part, a "
+       "signet start --wait: the run is done, but is not good. Its model is not "
+       "clearly better than the trivial answer, was declined by the boards, or is withheld because "
+       "a board took no part, a "
        "class was lost, the loss has risen, or a backup was restored"},
   }};
   return rows;

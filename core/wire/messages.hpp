@@ -37,7 +37,7 @@ enum class RefusalReason : std::uint8_t {
   Malformed = 9,      ///< the message breaks its format
   DataMismatch = 10,  ///< the agent's data do not fit the job
   NotBegun = 11,      ///< the run waits for more agents
-  NameMismatch = 12,  ///< the sender's key is enrolled under another name
+  NameMismatch = 12,  ///< the sender's key has another name, or it is another user's
 };
 const char* to_string(RefusalReason reason);
 

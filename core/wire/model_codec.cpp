@@ -25,9 +25,10 @@ flatbuffers::Optional<T> stored(const std::optional<T>& value) {
 Body body_of(Builder& b, const ModelOffers& m) {
   std::vector<flatbuffers::Offset<fb::ModelOffer>> offers;
   for (const ModelOffer& one : m.offers)
-    offers.push_back(fb::CreateModelOfferDirect(b, one.id, one.job.c_str(), one.run.value,
-                                                one.run_name.c_str(), one.digest, one.bytes,
-                                                one.backbone_bytes, one.forced, one.new_normal));
+    offers.push_back(fb::CreateModelOfferDirect(
+        b, one.id, one.job.c_str(), one.run.value, one.run_name.c_str(), one.digest, one.bytes,
+        one.backbone_bytes, one.forced, one.new_normal, static_cast<std::uint8_t>(one.review),
+        stored(one.first_loss)));
   std::vector<flatbuffers::Offset<flatbuffers::String>> retired;
   retired.reserve(m.retired_jobs.size());
   for (const std::string& job : m.retired_jobs) retired.push_back(b.CreateString(job));
@@ -77,7 +78,6 @@ flatbuffers::Offset<fb::BoardModel> stored(Builder& b, const BoardModel& m) {
   t.add_run(m.run.value);
   t.add_run_name(run_name);
   t.add_since(m.since);
-  t.add_unchecked(m.unchecked);
   if (m.score.accuracy) t.add_accuracy(*m.score.accuracy);
   if (m.score.loss) t.add_loss(*m.score.loss);
   if (m.score.mean_error) t.add_mean_error(*m.score.mean_error);
@@ -92,6 +92,8 @@ flatbuffers::Offset<fb::BoardModel> stored(Builder& b, const BoardModel& m) {
   if (m.loses_to_trivial) t.add_loses_to_trivial(*m.loses_to_trivial);
   t.add_alarms(alarms);
   t.add_check(static_cast<std::uint8_t>(m.check));
+  t.add_uncompared(m.uncompared);
+  t.add_first_held_offer(m.first_held_offer);
   return t.Finish();
 }
 
@@ -137,7 +139,12 @@ std::optional<AlarmReport> alarms_of(const fb::AlarmReport* t) {
 
 OfferCheck check_of(std::uint8_t number) {
   const auto check = static_cast<OfferCheck>(number);
-  return check <= OfferCheck::DataNotFinite ? check : OfferCheck::Usual;
+  return check <= OfferCheck::WorseNight ? check : OfferCheck::Usual;
+}
+
+OfferReview review_of(std::uint8_t number) {
+  const auto review = static_cast<OfferReview>(number);
+  return review <= OfferReview::Declined ? review : OfferReview::None;
 }
 
 BoardModel model_of(const fb::BoardModel& t) {
@@ -148,7 +155,6 @@ BoardModel model_of(const fb::BoardModel& t) {
           .run = {t.run()},
           .run_name = line_of(t.run_name()),
           .since = t.since(),
-          .unchecked = t.unchecked(),
           .score = {.accuracy = finite(t.accuracy()),
                     .loss = finite(t.loss()),
                     .mean_error = finite(t.mean_error()),
@@ -162,7 +168,9 @@ BoardModel model_of(const fb::BoardModel& t) {
           .stays_unusual = t.stays_unusual(),
           .loses_to_trivial = t.loses_to_trivial(),
           .alarms = alarms_of(t.alarms()),
-          .check = check_of(t.check())};
+          .check = check_of(t.check()),
+          .uncompared = t.uncompared(),
+          .first_held_offer = t.first_held_offer()};
 }
 
 Result<ModelMessage> read(const fb::ModelOffers& t) {
@@ -178,7 +186,7 @@ Result<ModelMessage> read(const fb::ModelOffers& t) {
   for (const fb::ModelOffer* one : *t.offers()) {
     m.offers.push_back({one->id(), line_of(one->job()), RunId{one->run()}, line_of(one->run_name()),
                         one->digest(), one->bytes(), one->backbone_bytes(), one->forced(),
-                        one->new_normal()});
+                        one->new_normal(), review_of(one->review()), finite(one->first_loss())});
     const ModelOffer& offer = m.offers.back();
     if (offer.id == 0 || !is_name(offer.job) || offer.bytes > kOfferedBytesMax ||
         offer.backbone_bytes >= offer.bytes)
@@ -202,7 +210,7 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
   if (t.models()->size() > kOfferedJobsMax) return invalid("too many models");
   for (const fb::BoardModel* one : *t.models()) {
     if (!is_name(line_of(one->job())) ||
-        one->outcome() > static_cast<std::uint8_t>(OfferOutcome::Private))
+        one->outcome() > static_cast<std::uint8_t>(OfferOutcome::Waiting))
       return invalid("a model has an invalid job or outcome");
     m.models.push_back(model_of(*one));
   }

@@ -23,6 +23,15 @@ inline constexpr std::size_t kOfferedJobsMax = 64;
 /// Limit of an offered file in bytes.
 inline constexpr std::uint64_t kOfferedBytesMax = std::uint64_t{1} << 30U;
 
+/// What the boards that can compare a new model say of it, for those that cannot. These numbers are
+/// part of the protocol and never change.
+enum class OfferReview : std::uint8_t {
+  None = 0,  ///< there is nothing to wait for; also for the numbers of later releases
+  Open = 1,  ///< some connected boards have not decided yet
+  Passed = 2,
+  Declined = 3,
+};
+
 struct ModelOffer {
   std::uint64_t id = 0;  ///< not 0; later offers have larger ones
   std::string job = {};
@@ -32,7 +41,11 @@ struct ModelOffer {
   std::uint64_t bytes = 0, backbone_bytes = 0;  ///< the backbone is the end of the file
   bool forced = false;                          ///< the board does not compare the model
   bool new_normal = false;                      ///< no episode is left out of its baseline
+  OfferReview review = OfferReview::None;
+  std::optional<double> first_loss = {};  ///< of an untrained model: the scale of the job's losses
 
+  /// Of the offer, in seconds since 1970. Its id is that time in milliseconds, or a little more.
+  std::int64_t time() const { return static_cast<std::int64_t>(id / 1000); }
   bool operator==(const ModelOffer&) const = default;
 };
 
@@ -68,6 +81,7 @@ enum class OfferOutcome : std::uint8_t {
   Declined = 2,
   Failed = 3,   ///< the board will try again
   Private = 4,  ///< the board has received the model, and does not say what it did
+  Waiting = 5,  ///< it will decide once the offer's review is no longer open
 };
 
 /// The days that an AlarmReport covers, and the limit of its classes.
@@ -95,12 +109,13 @@ struct AlarmReport {
   bool operator==(const AlarmReport&) const = default;
 };
 
-/// How the comparison of an external model with the one in use went. These numbers are part of the
+/// How the comparison of a model with the one in use went. These numbers are part of the
 /// protocol and never change.
 enum class OfferCheck : std::uint8_t {
-  Usual = 0,  ///< also if there was nothing to compare, and for the numbers of later releases
-  NotCompared = 1,
+  Usual = 0,        ///< also if there was nothing to compare, and for the numbers of later releases
+  NotCompared = 1,  ///< only of an external model
   DataNotFinite = 2,  ///< neither model has a finite loss on the held-out samples
+  WorseNight = 3,  ///< its error is far above that of the night on which the model in use was taken
 };
 
 /// The model of one job on a board.
@@ -113,7 +128,6 @@ struct BoardModel {
   RunId run = {};
   std::string run_name = {};
   std::int64_t since = 0;  ///< seconds since 1970
-  bool unchecked = false;  ///< the job's first model, which the board wrote during its run
   ModelScore score = {};   ///< on the board's held-out samples
   /// The mean absolute errors of its recent forecasts and of the trivial answer, and their number.
   std::optional<double> live_error = {}, live_trivial_error = {};
@@ -130,6 +144,8 @@ struct BoardModel {
   /// have a privacy budget, or have found no way to look.
   std::optional<AlarmReport> alarms = {};
   OfferCheck check = OfferCheck::Usual;  ///< of the last offer
+  bool uncompared = false;               ///< no comparison of two models has led to `outcome`
+  std::uint64_t first_held_offer = 0;    ///< with WorseNight, since the model in use was taken
 
   bool operator==(const BoardModel&) const = default;
 };

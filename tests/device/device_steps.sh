@@ -305,6 +305,33 @@ step_trainer() {
   end_step
 }
 
+# The services on loopback, as a package without a configuration has them.
+step_other_users() {
+  local config=/etc/signet/coordinator.toml link
+  status_for() { # USER LINK
+    inside runuser -u "$1" -- python3 -c 'import http.client, sys
+connection = http.client.HTTPConnection("127.0.0.1", 7380)
+connection.request("GET", sys.argv[1]); print(connection.getresponse().status)' "$2"
+  }
+  begin_step "on loopback, another user gets neither the page nor the port"
+  inside systemctl stop signet-agent signet-trainer signet-coordinator
+  inside mv "$config" "$config.kept"
+  inside touch "$config"
+  inside systemctl restart signet-serve
+  link=$(inside signet page)
+  expect "root does not get the page" [ "$(status_for root /metrics)" = 200 ]
+  expect "another user gets the page" [ "$(status_for nobody /metrics)" = 401 ]
+  expect "the key does not open the page" [ "$(status_for nobody "/metrics?${link#*\?}")" = 200 ]
+  local code=0
+  inside runuser -u nobody -- sh -c 'cd /tmp && timeout 20 signet-agent run --name other --data /dev/null' || code=$?
+  expect "another user's agent is not refused" [ "$code" = 7 ]
+  expect_soon "the refusal is not logged" 10 journal_says signet-serve 'a connection was refused'
+  inside systemctl stop signet-serve
+  inside mv "$config.kept" "$config"
+  inside systemctl start signet-agent signet-trainer
+  end_step
+}
+
 # The agent's folder is a mount point and the coordinator's a link, as where a board has a disk for them.
 move_state_folders() {
   inside bash -euo pipefail -c '
@@ -368,7 +395,10 @@ test_device() {
   step_upgrade_with_wrong_configuration
   step_broken_upgrades
   step_finish
-  if ! device_foreign; then step_trainer; fi
+  if ! device_foreign; then
+    step_trainer
+    step_other_users
+  fi
   step_remove
   leave_device poweroff
   say "device test of $device_arch with $device_release: passed in $(seconds_since "$started")"

@@ -108,8 +108,10 @@ federate() { # JOB COORDINATOR AGENT...
   "federation_${job}_job" $agents >"$folder/job.toml"
   started=$(now_ms)
   trap end_federation EXIT
+  # An emulator does not tell who owns a connection, so the default would need keys.
   start_program "$folder/coordinator.log" "$2" coordinator/signet-coordinator run "$folder/job.toml" \
-    --listen "tcp://127.0.0.1:$port" --state "$folder/run.signet" --json "$folder/run.json" --progress none "${test_data[@]}"
+    --listen "tcp://127.0.0.1:$port" --encryption off \
+    --state "$folder/run.signet" --json "$folder/run.json" --progress none "${test_data[@]}"
   for arch in "${@:3}"; do
     start_agent "$job" "$folder" "$number" "$arch" "$port" $agents
     if [[ $job == training && $arch == armv6 ]]; then watch_memory "${federation_pids[-1]}" >>"$folder/memory" & fi

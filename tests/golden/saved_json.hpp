@@ -43,6 +43,8 @@ inline void check_deployments_are_whole(const std::string& text) {
   Json before = parse_json(text);
   REQUIRE(before["version"] == 1);
   before.erase("version");
+  for (Json& board : before["boards"])
+    for (Json& model : board["models"]) model.erase("unchecked");  // No board has this state now.
   for (Json& job : before["jobs"]) {
     job["boards"] = Json(job["board_details"]);
     job.erase("board_details");

@@ -193,7 +193,7 @@ inline ModelOffers offers() {
 inline BoardModel board_model() {
   BoardModel made{"power", kOffer, OfferOutcome::Declined, "it is worse", kOtherRun, "6"};
   made.since = 4'102'444'800;
-  made.unchecked = made.unfit = made.stays_unusual = true;
+  made.unfit = made.stays_unusual = true;
   made.score = {.accuracy = 0.875, .loss = 2.5, .mean_error = 1.25, .balanced_accuracy = 0.75};
   made.live_error = 1.5;
   made.live_trivial_error = 3.25;

@@ -486,16 +486,15 @@ class Retraining(FleetCase):
         self.fleet.switch_on("b")
         self.assertRegex(self.fleet.decisions()["b"]["reason"], r"an accuracy of (9\d|100)\.\d % against")
 
-    def test_the_first_model_of_a_useless_run_does_not_block_a_good_run(self):
+    def test_a_useless_first_run_leaves_no_model_in_use_until_it_is_deployed(self):
         self.open()
-        for board in "abc":
-            self.add(board, text=rows(1500, board, wrong=1))
+        self.add("a", text=rows(1500, "a", wrong=1))
         self.assertIn("no earlier model on the boards is replaced", self.train(TOO_SLOW, code=USELESS))
-        self.await_state("c", "unchecked")
-        for board in "ab":
-            write(self.fleet.log(board), rows(1500, board))
-        self.train()
-        self.assertIn("which was unchecked", self.await_state("c", "current")["reason"])
+        wait_for("the run's file", lambda: os.path.exists(self.fleet.model("a", "j.training")))
+        self.assertEqual(glob.glob(self.fleet.path("a", "*.safetensors")), [self.fleet.model("a", "j.training")])
+        self.assertEqual(self.fleet.models(), {})
+        self.fleet.ask("deploy", "1")
+        self.assertEqual(self.states(), {"a": ("current", "1")})
 
     def test_a_board_without_labels_takes_each_offer(self):
         self.open("a")

@@ -35,7 +35,7 @@ def write_boards(folder):
 
 def night(spoil, *errors):
     return {"night": replay.SPOILED_NIGHT, "spoil": spoil, "healthy": True,
-            "boards": [{"error": error, "is_fresh": error < 2} for error in errors]}
+            "boards": [{"error": error, "is_fresh": error < 2, "is_held": False} for error in errors]}
 
 
 class Replay(unittest.TestCase):
@@ -46,7 +46,8 @@ class Replay(unittest.TestCase):
             options = argparse.Namespace(folder=folder, out=folder)
             figures = replay.figures_of([replay.play(Path(sys.argv[1]).resolve(), "site-no2", 1, options)])
         self.assertAlmostEqual(figures["error"] / (NOISE * math.sqrt(2 / math.pi)), 1.1, delta=0.15)
-        self.assertEqual([figures[key] for key in ("fresh", "clean", "spoiled", "disasters")], [1, 7, 6, 0])
+        self.assertEqual([figures[key] for key in ("fresh", "held", "clean", "spoiled", "disasters")],
+                         [1, 0, 7, 6, 0])
 
     def test_a_spoiled_board_is_not_hidden_by_the_others(self):
         figures = replay.figures_of([[night("", 0, 1, 3), night("stuck", 2, 1, 3), night("tenfold", 0, 1, 6),

@@ -12,6 +12,7 @@
 
 #include "coordinator/store/fleet_file.hpp"
 #include "core/platform/net/keys.hpp"
+#include "core/platform/net/socket_owner.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/ports.hpp"
@@ -149,6 +150,8 @@ class Scene {
       words.push_back(word);
     if (keys_ == Keys::Enrolled)
       words.insert(words.end(), {"--encryption", "on", "--fleet", fleet()});
+    else if (!tells_socket_owners())
+      words.insert(words.end(), {"--encryption", "off"});
     return with_options(std::move(words), more);
   }
   Words agent_command(std::size_t index, const Words& more = {}) const {

@@ -45,12 +45,17 @@ run_paper() { # STUDY [ARGUMENT...]
       preset=dev # the trainers do the work
       need_packages build dev paper demo torch texts
       ;;
+    own-nights)
+      preset=dev
+      targets=(signet signet-agent signet-coordinator)
+      need_packages build dev paper demo torch
+      ;;
     curves) need_packages build paper ;;
     grid | smoothness | estimates) need_packages build paper demo digits ;;
     *)
       fail_usage "./dev paper takes one of fig1, fig2, grid, batches," \
         "smoothness, estimates, liars, absence, distribution, traffic, models, switch, sets, shuttle, fleets," \
-        "nights, replay, curves"
+        "nights, replay, own-nights, curves"
       ;;
   esac
   build_preset "$preset" "${targets[@]}"

@@ -17,6 +17,7 @@ import liars
 import models
 import nights
 import output
+import own_nights
 import replay
 import sets
 import shuttle
@@ -37,6 +38,7 @@ STUDIES = {
     "fleets": (fleets, "Faults that only one of several unlike machines has had, against a pooled forest."),
     "nights": (nights, "Nightly retraining on real logs, against a new model."),
     "replay": (replay, "The models that boards use, night by night, on real histories with clean and spoiled logs."),
+    "own-nights": (own_nights, "How often boards keep their old PyTorch model after a clean night."),
     "curves": (curves, "Forecasts of 24 steps and their intervals on real data."),
     "batches": (batches, "Boards of different strength, and the weights of their votes."),
     "smoothness": (smoothness, "The L of equation (1): the dimension, tuned, and measured."),

@@ -86,7 +86,8 @@ def play_night(binaries: Path, history: History, whole: Logs, night: int, spoil:
         models = {board["name"]: board["models"][0] for board in fleet.ask("models")["boards"]}
         health = fleet.ask("status")["jobs"][0]
     boards = [{"name": name, "error": error_of(binaries, history, fleet.model_of(name), log, night),
-               "is_fresh": models[name]["id"] == run["id"], "reason": models[name]["reason"]}
+               "is_fresh": models[name]["id"] == run["id"], "reason": models[name]["reason"],
+               "is_held": models[name]["check"] == "worse_night"}
               for name, log in whole.items()]
     return {"night": night, "spoil": spoil, "good": run["good"], "model": Path(run["result_model"]).name,
             "healthy": health["healthy"], "health": health["text"], "boards": boards}
@@ -130,6 +131,7 @@ def figures_of(plays: list[list[dict]]) -> dict:
     return {"error": statistics.mean(board["error"] for night in clean for board in night["boards"]),
             "fresh": statistics.mean(board["is_fresh"] for night in clean if night["night"] > 1
                                      for board in night["boards"]),
+            "held": sum(board["is_held"] for night in clean for board in night["boards"]),
             "attention": sum(not night["healthy"] for night in clean), "clean": len(clean), "spoiled": len(ratios),
             "worse": sum(ratio > 1.5 for ratio in ratios), "disasters": sum(ratio > 100 for ratio in ratios)}
 
@@ -137,7 +139,7 @@ def figures_of(plays: list[list[dict]]) -> dict:
 def table_of(plays: list[dict[str, list[list[dict]]]]) -> str:
     """`plays` has those of this build, and then those of --beside, whose figures stand in brackets."""
     def row(name: str, error: str, figures: list[dict], ratio: float) -> list[str]:
-        cells = ["{fresh:.0%}", "{attention}", "{worse}", "{disasters}"]
+        cells = ["{fresh:.0%}", "{held}", "{attention}", "{worse}", "{disasters}"]
         return [name, error, *[f"{ratio:.3f}"] * (len(plays) > 1),
                 *(cell.format(**figures[0]) + "".join(f" ({cell.format(**one)})" for one in figures[1:])
                   for cell in cells)]
@@ -146,7 +148,7 @@ def table_of(plays: list[dict[str, list[list[dict]]]]) -> str:
     ratios = {name: figures[0]["error"] / figures[-1]["error"] for name, figures in by_history.items()}
     total = [figures_of([nights for history in build.values() for nights in history]) for build in plays]
     return output.table(
-        ["history", "error", *["ratio"] * (len(plays) > 1), "fresh models",
+        ["history", "error", *["ratio"] * (len(plays) > 1), "fresh models", "held on clean nights",
          f"of {total[0]['clean']} clean nights: attention", f"of {total[0]['spoiled']} spoiled: 1.5 times worse",
          "100 times"],
         [row(name, f"{figures[0]['error']:.4g}", figures, ratios[name]) for name, figures in by_history.items()] +

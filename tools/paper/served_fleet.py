@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import shlex
 import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -19,10 +20,11 @@ NOTHING_OFFERED = 12  # exit code of `signet start --wait`
 
 
 class Fleet(BaseFleet):
-    """`logs` has the data of each board by its name. All other files are in `work`."""
+    """`logs` has the data of each board by its name. All other files are in `work`. With the command of a `trainer`,
+    the data are its last argument."""
 
-    def __init__(self, binaries: Path, logs: dict[str, Path], work: Path) -> None:
-        self.binaries, self.logs, self.work = binaries, logs, work
+    def __init__(self, binaries: Path, logs: dict[str, Path], work: Path, trainer: str = "") -> None:
+        self.binaries, self.logs, self.work, self.trainer = binaries, logs, work, trainer
         super().__init__(work, {**os.environ, "HOME": str(work)}, SECONDS_MAX)
 
     def model_of(self, board: str) -> Path:
@@ -35,8 +37,8 @@ class Fleet(BaseFleet):
         for name, log in self.logs.items():
             config = self.work / f"{name}.agent.toml"
             config.write_text(f"model.file = {json.dumps(self.model_of(name).name)}\n")
-            self.serve("agent/signet-agent", "--coordinator", address, "--name", name, "--data", log,
-                       "--config", config)
+            data = ["--trainer", f"{self.trainer} {shlex.quote(str(log))}"] if self.trainer else ["--data", str(log)]
+            self.serve("agent/signet-agent", "--coordinator", address, "--name", name, *data, "--config", config)
         self.wait_until("the agents", self.is_idle)
 
     def train(self, job: Path, *options: str, may_fail: bool = False) -> dict:
@@ -79,9 +81,9 @@ class Fleet(BaseFleet):
 
 
 @contextlib.contextmanager
-def serving(binaries: Path, logs: dict[str, Path], work: Path) -> Iterator[Fleet]:
+def serving(binaries: Path, logs: dict[str, Path], work: Path, trainer: str = "") -> Iterator[Fleet]:
     """Read the boards' model files after this block."""
-    fleet = Fleet(binaries, logs, work)
+    fleet = Fleet(binaries, logs, work, trainer)
     try:
         fleet.launch()
         yield fleet

@@ -1,7 +1,7 @@
 """The jobs of `signet init` on real data, each trained by a coordinator and one agent for each board.
 
-The figures are those of the models that the boards use after `signet start --wait`. If a run offers nothing, these are
-their unchecked first models, and the table says so.
+The figures are those of the models that the boards use after `signet start --wait`. If a run offers nothing, its model is
+deployed, and the table says so.
 
 --data is a folder with a folder for each set. That holds boards/ with a table for each board, and test/ with later rows
 of the same boards under the same names, or else unseen/ with tables of other boards. The column "truth" of those tables
@@ -58,6 +58,9 @@ def train(binaries: Path, folder: Path, job: Path, seed: int, work: Path) -> Tra
     logs = {name_of(table): table for table in sorted((folder / "boards").iterdir())}
     with serving(binaries, logs, work) as fleet:
         run = fleet.train(job, "--seed", str(seed), "--agents", str(len(logs)))
+        if not run["good"]:
+            fleet.ask("deploy", run["id"])
+            fleet.wait_until("the boards' models", fleet.is_idle)
     offered = work / "offered.safetensors"
     offered.symlink_to(work / "runs" / run["id"] / "offered")
     return Trained(run["good"], offered if run["good"] else work / run["model"],

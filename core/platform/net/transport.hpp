@@ -83,6 +83,9 @@ class CoordinatorTransport {
     std::size_t message_max = 0;  ///< > 0: limit of a frame; larger ones close their connection
     int queue_max = 64;           ///< > 0: limit of queued messages per peer and direction
     std::optional<Encryption> encryption = {};  ///< none: anybody may connect and read all traffic
+    /// If set, only this user and root are admitted; see socket_owner.hpp. It gives the answer to
+    /// each message of anybody else.
+    std::function<std::vector<Bytes>()> refuse_stranger = {};
   };
   /// Fails with Unavailable if the port is in use or the address does not belong to this machine,
   /// Malformed if the address is invalid, or Denied. The message names the address and a remedy.

@@ -14,12 +14,14 @@
 #include "core/platform/zmq/zmq_authenticator.hpp"
 #include "core/platform/zmq/zmq_bind.hpp"
 #include "core/platform/zmq/zmq_connections.hpp"
+#include "core/platform/zmq/zmq_own_peers.hpp"
 
 namespace signet {
 namespace zeromq {
 
-constexpr int kControlQueue = 16;     // queued questions or answers per client
-constexpr int kWaitingRequests = 64;  // for enrolment, of all boards
+constexpr int kControlQueue = 16;      // queued questions or answers per client
+constexpr int kWaitingRequests = 64;   // for enrolment, of all boards
+constexpr int kStrangersPerCall = 64;  // so that their messages do not hold up the caller
 // Connections that wait to be accepted, as after a restart. Linux limits it to net.core.somaxconn.
 // Only with keys: without them, each stranger's connection may bring a full queue of messages, and
 // libzmq's default of 100 slows their arrival.
@@ -74,7 +76,13 @@ class Coordinator final : public CoordinatorTransport {
   }
 
   bool receive(Received& into) override {
-    while (router_.take(true, into, traffic_)) {
+    for (int strangers = 0; strangers < kStrangersPerCall && router_.take(true, into, traffic_);) {
+      if (options_.refuse_stranger && !own_peers_.admits(into.connection, into.peer)) {
+        send_message(router_.use(), &into.peer, options_.refuse_stranger());
+        ++traffic_.refused;
+        ++strangers;
+        continue;
+      }
       if (!full_peers_.empty()) full_peers_.erase(into.peer);
       connections_.note(into.connection, into.key, into.peer);
       if (!gate_ || admits(into)) return true;
@@ -98,7 +106,8 @@ class Coordinator final : public CoordinatorTransport {
   }
 
   Sent deliver(const std::string& peer, const std::vector<Bytes>& frames) override {
-    const Sent outcome = deliver_message(router_.use(), &peer, frames);
+    const Sent outcome =
+        may_send_to(peer) ? deliver_message(router_.use(), &peer, frames) : Sent::NoPeer;
     const bool queued = outcome == Sent::Queued;
     traffic_.sent += queued ? wire_size(frames, frame_extra_) : 0;
     traffic_.lost += queued ? 0 : 1;
@@ -111,8 +120,9 @@ class Coordinator final : public CoordinatorTransport {
     std::uint64_t queued = 0;
     std::vector<std::string> gone;
     for (const std::string& peer : peers) {
-      const Sent outcome =
-          full_peers_.contains(peer) ? Sent::Lost : message.send(router_.use(), &peer);
+      const Sent outcome = !may_send_to(peer)           ? Sent::NoPeer
+                           : full_peers_.contains(peer) ? Sent::Lost
+                                                        : message.send(router_.use(), &peer);
       if (outcome == Sent::NoPeer) gone.push_back(peer);
       if (outcome == Sent::Lost) full_peers_.insert(peer);
       ++(outcome == Sent::Queued ? queued : traffic_.lost);
@@ -169,12 +179,17 @@ class Coordinator final : public CoordinatorTransport {
   }
 
  private:
+  bool may_send_to(const std::string& peer) const {
+    return !options_.refuse_stranger || own_peers_.is_open(peer);
+  }
+
   /// Closes the socket for boards, and listens again at the same port.
   Status restart() {
     for (WatchedSocket* socket : {&router_, &authenticator_.socket()}) socket->close_at_once();
     full_peers_.clear();
     requests_.clear();
     connections_ = {};
+    own_peers_ = {};
     // Destroying the context waits until all sockets are closed, so that the port is free.
     context_.reset();
     Options same = options_;
@@ -226,6 +241,7 @@ class Coordinator final : public CoordinatorTransport {
   Authenticator authenticator_;
   NowAndThen look_anyway_;
   Connections connections_;
+  OwnPeers own_peers_;
   WatchedSocket router_, control_socket_;
   std::set<std::string> full_peers_;  // peers with a full queue, until they send a message
   Traffic traffic_;

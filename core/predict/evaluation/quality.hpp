@@ -108,6 +108,7 @@ struct Quality {
   FalseAlarms false_alarms;
   std::vector<std::string> new_classes;  ///< the first ten that the job's last good run lacked
   bool is_of_faults = false;  ///< its job has data.normal_class, so an accuracy says little
+  std::optional<double> end_train_loss;  ///< the mean of the last ten rounds
 
   /// True if a model that always gives the same answer would be perfect on the held-out samples.
   bool is_untested() const { return boards > 0 && classes == 1; }

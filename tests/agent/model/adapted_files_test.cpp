@@ -1,8 +1,8 @@
-#include <future>
 #include <thread>
 
 #include "agent/model/local_layers.hpp"
 #include "agent/model/model_keeper.hpp"
+#include "agent/model/own_model.hpp"
 #include "agent/model/unfinished_model.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/digest.hpp"
@@ -20,6 +20,7 @@ Job gathering_job(const std::string& last_layer = "", const std::string& first_l
       parse_job(R"(name = "doors"
 data = { format = "csv", label = "state", classes = "gather" }
 training.adapt = "yes"
+rate.horizon = "open"
 model.input = [2]
 model.layers = [{ type = "dense", units = 2)" +
                     first_layer + R"( }, { type = "dense", units = 3)" + last_layer + " }]",
@@ -47,7 +48,7 @@ Dataset door_samples(int each = 20, std::vector<std::string> classes = {"shut", 
 
 const Normalisation kScales{{2, 0.5F}, {1.5F, 0.25F}, {}, {}, {"a", "b"}, {"open", "shut"}};
 
-/// A board in the 7th round of a run. Each function is a process of its own.
+/// A board in the 7th round of a run without a planned end. Each function is a process of its own.
 class AdaptingBoard : public TemporaryFolder {
  public:
   explicit AdaptingBoard(Job of_run = gathering_job(), Dataset own = door_samples())
@@ -59,20 +60,16 @@ class AdaptingBoard : public TemporaryFolder {
   Dataset data;
   std::vector<float> shared;
 
-  /// `interrupted`: the process ends before the worker gets to the model.
-  void end_run(bool interrupted = false) {
-    ModelKeeper keeper = keeper_in_run();
-    std::promise<void> gradient;
-    Worker worker(waker_);
-    if (interrupted)
-      worker.post([done = gradient.get_future().share()]() -> Worker::Completion {
-        done.wait();
-        return [] {};
-      });
-    const Replica replica(shared, RoundId{7});
-    keeper.store({&replica, {}, trainer()}, worker);
-    while (!keeper.finish(!interrupted)) std::this_thread::yield();
-    gradient.set_value();
+  /// Writes the files of an agent of 0.11 that ended before it had adapted its first model.
+  void leave_unfinished() const {
+    ModelCard card = model_card(job);
+    card.run = to_hex(5);
+    card.round = 7;
+    add_data(kScales, card);
+    const BoardModels files({.file = file()}, "ada");
+    REQUIRE(files.write(own_model(card, shared, nullptr),
+                        {.more = {{kJobToAdaptKey, canonical_text(job)}}},
+                        BoardModels::Copy::Always));
   }
   void save_during_run() {
     ModelKeeper keeper = keeper_in_run();
@@ -128,13 +125,9 @@ std::string digest_text(const std::vector<float>& parameters) {
   return to_hex(digest(std::span<const float>(parameters)));
 }
 
-TEST_CASE("the files of a board are adapted during a run and at its end", "[agent][model]") {
+TEST_CASE("the files of a board are adapted when a run renews them", "[agent][model]") {
   AdaptingBoard board;
-  if (GENERATE(true, false)) {
-    board.end_run();
-  } else {
-    board.save_during_run();
-  }
+  board.save_during_run();
   const TrainedModel model = board.model();
   CHECK(model.parameters == board.expected());
   CHECK(model.parameters != board.shared);
@@ -148,7 +141,7 @@ TEST_CASE("the files of a board are adapted during a run and at its end", "[agen
 
 TEST_CASE("a board that cannot adapt keeps the shared model", "[agent][model]") {
   AdaptingBoard board(gathering_job(), door_samples(9));
-  board.end_run();
+  board.save_during_run();
   CHECK(board.model().parameters == board.shared);
   CHECK(board.model().card.adapted_from.empty());
   CHECK(board.restart() == 0);
@@ -156,30 +149,30 @@ TEST_CASE("a board that cannot adapt keeps the shared model", "[agent][model]") 
 
 TEST_CASE("a diverged model is not adapted, and replaces nothing", "[agent][model]") {
   AdaptingBoard board;
-  board.end_run();
+  board.save_during_run();
   const Bytes before = board.content();
   board.shared[0] = GENERATE(1e20F, NAN);
-  board.end_run();
+  board.save_during_run();
   CHECK(board.content() == before);
 }
 
-TEST_CASE("the next process completes an interrupted adaptation, with the same file",
+TEST_CASE("the next process completes an interrupted adaptation, with the same model",
           "[agent][model]") {
   const Job job = gathering_job(GENERATE("", ", trainable = false"));
   AdaptingBoard whole(job), interrupted(job);
-  whole.end_run();
-  interrupted.end_run(true);
+  whole.save_during_run();
+  interrupted.leave_unfinished();
   CHECK(interrupted.model().parameters == interrupted.shared);
   CHECK(interrupted.model().card.adapted_from.empty());
   CHECK(interrupted.restart() == 1);
-  CHECK(interrupted.content() == whole.content());
-  CHECK(*read_file(interrupted / "m.doors.safetensors") == whole.content());
+  CHECK(interrupted.model().parameters == whole.model().parameters);
+  CHECK(*read_file(interrupted / "m.doors.safetensors") == interrupted.content());
   CHECK(interrupted.restart() == 0);
 }
 
 TEST_CASE("an interrupted adaptation waits for data that fit its model", "[agent][model]") {
   AdaptingBoard board;
-  board.end_run(true);
+  board.leave_unfinished();
   const Bytes shared = board.content();
   for (const Dataset& other : {door_samples(0), door_samples(20, {"up", "down"}),
                                door_samples(20, {"shut", "open"}, {"b", "c"})}) {
@@ -194,7 +187,7 @@ TEST_CASE("an interrupted adaptation waits for data that fit its model", "[agent
 
 TEST_CASE("a file with the text of another job is not adapted", "[agent][model]") {
   AdaptingBoard board;
-  board.end_run(true);
+  board.leave_unfinished();
   Job other = board.job;
   other.model.layers.front().units = 5;
   const auto error = [&](const std::string& text) {
@@ -207,7 +200,7 @@ TEST_CASE("a file with the text of another job is not adapted", "[agent][model]"
 
 TEST_CASE("an adapted file has the local layers that the run continues with", "[agent][model]") {
   AdaptingBoard board(gathering_job("", R"(, trainable = "local")"));
-  board.end_run();
+  board.save_during_run();
   const std::vector<float> stored = board.model().parameters;
   CHECK(stored != board.shared);
   CHECK(std::equal(stored.begin(), stored.begin() + 6, board.shared.begin()));

@@ -153,6 +153,34 @@ TEST_CASE("with periods, models are compared on up to 20,000 normal samples",
   CHECK(samples.back() > count - 20);
 }
 
+TEST_CASE("a board keeps its model after a much worse night, unless the new one has learned it",
+          "[agent][decision]") {
+  const auto decision = [](double error, double old_error, bool hold_is_over = false) {
+    return decide({.has_rival = true,
+                   .compared = {100, error, old_error},
+                   .good_night = 1,
+                   .tonight = error,
+                   .hold_is_over = hold_is_over});
+  };
+  CHECK(decision(3.9, 3.9) == Decision::Take);
+  CHECK(decision(4.1, 4.1) == Decision::DeclineWorseNight);
+  CHECK(decision(9.1, 10) == Decision::DeclineWorseNight);
+  CHECK(decision(8.9, 10) == Decision::Take);
+  CHECK(decision(9.1, 10, true) == Decision::Take);
+  CHECK(decision(16, 10, true) == Decision::DeclineWorse);
+}
+
+TEST_CASE("only a board that cannot compare follows the others", "[agent][decision]") {
+  const auto [review, expected] = GENERATE(
+      std::pair(OfferReview::None, Decision::Take), std::pair(OfferReview::Passed, Decision::Take),
+      std::pair(OfferReview::Open, Decision::WaitForOthers),
+      std::pair(OfferReview::Declined, Decision::DeclineLikeOthers));
+  CHECK(decide({.review = review}) == expected);
+  CHECK(decide({.has_rival = true, .compared = {19, 1, 1}, .review = review}) == expected);
+  CHECK(decide({.has_rival = true, .compared = {20, 1, 1}, .review = review}) == Decision::Take);
+  CHECK(decide({.forced = true, .review = review}) == Decision::Take);
+}
+
 TEST_CASE("without a comparison, a model needs half of the old one's samples",
           "[agent][decision]") {
   Evidence evidence{.has_rival = true, .compared = {19, 9, 1}, .samples = 500, .old_samples = 1000};

@@ -33,13 +33,14 @@ class Judge final : public Trainer {
     sums.correct = samples - static_cast<std::uint64_t>(parameters[1]);
     sums.loss_sum = parameters[0] >= kBad
                         ? std::numeric_limits<double>::infinity()
-                        : double{parameters[0] + buffer} * static_cast<double>(samples);
+                        : double{parameters[0] + buffer + spoil} * static_cast<double>(samples);
     return sums;
   }
 
   SharedTensors tensors;
   std::uint64_t samples = 1000;
   int evaluations = 0;
+  float spoil = 0;  // of the held-out samples
 
  private:
   Contribution none_;
@@ -82,6 +83,8 @@ struct Board {
     candidate.card.run = to_hex(run);
     candidate.card.tensors = tensors;
     candidate.forced = forced;
+    candidate.hold = Candidate::Hold::Applies;
+    candidate.review = review;
     return choose_model(std::move(candidate), files, {}, {});
   }
   Choice night(const std::vector<float>& model, const SharedTensors& merged = {}) {
@@ -95,6 +98,7 @@ struct Board {
   Judge judge;
   SharedTensors tensors;
   std::uint64_t run = 0;
+  OfferReview review = OfferReview::None;
 };
 
 constexpr auto kTaken = OfferOutcome::Taken, kDeclined = OfferOutcome::Declined;
@@ -113,6 +117,20 @@ TEST_CASE("an external model with a much higher loss is declined", "[agent][mode
   const Choice similar = board.night({2.75F});
   CHECK(similar.outcome == kTaken);
   CHECK(similar.check == OfferCheck::Usual);
+}
+
+TEST_CASE("spoiled held-out samples do not make two bad results a good night", "[agent][model]") {
+  Board board;
+  board.night({2});
+  board.judge.spoil = 10;
+  const Choice held = board.night({2.5F});
+  CHECK((held.outcome == kDeclined && held.check == OfferCheck::WorseNight && held.is_compared));
+  CHECK(held.reason ==
+        "the night is much worse than that of the old model, which then had 2, and the new model "
+        "is not clearly better, with a loss of 12.5 against the old model's 12 on 1000 held-out "
+        "samples");
+  CHECK(board.offer({2.5F}, true).outcome == kTaken);
+  CHECK(board.night({3}).outcome == kTaken);
 }
 
 TEST_CASE("a board decides on a best round, a rollback and a forced offer", "[agent][model]") {
@@ -158,7 +176,7 @@ TEST_CASE("a model with a fixed row is recognised in its file", "[agent][model]"
   CHECK(board.offer({5, 0, 7}).outcome == kDeclined);
 }
 
-TEST_CASE("a board that cannot compare takes the model, and says why", "[agent][model]") {
+TEST_CASE("a board that cannot compare follows the others, and says why", "[agent][model]") {
   Board board;
   board.night({1}, with_buffer(0));
   std::string why;
@@ -186,6 +204,11 @@ TEST_CASE("a board that cannot compare takes the model, and says why", "[agent][
     REQUIRE(write_file_atomically(board.files.path_with(".own.scores"), view_bytes(text)));
     why = "has missed its evaluation";
   }
+  board.review = OfferReview::Open;
+  CHECK(board.offer({9}).outcome == OfferOutcome::Waiting);
+  board.review = OfferReview::Declined;
+  CHECK(board.offer({9}).outcome == kDeclined);
+  board.review = OfferReview::Passed;
   const Choice choice = board.offer({9});
   CHECK(choice.outcome == kTaken);
   CHECK(choice.check == OfferCheck::NotCompared);

@@ -5,6 +5,7 @@
 #include <future>
 #include <thread>
 
+#include "agent/model/stored_model.hpp"
 #include "core/data/dataset.hpp"
 #include "core/model/file/trained_model.hpp"
 #include "core/platform/files/files.hpp"
@@ -55,12 +56,16 @@ void store(ModelKeeper& keeper, const ModelKeeper::Current& current) {
 /// A keeper whose clock the test moves.
 class Scene {
  public:
-  Scene() {
+  explicit Scene(Horizon horizon = Horizon::Rounds)
+      : kept_(folder_ /
+              (horizon == Horizon::Open ? "m.safetensors" : "m.normal.training.safetensors")) {
     REQUIRE(set_log_level("off"));
     rules_.file = folder_ / "m.safetensors";
     rules_.onnx = true;
+    Job job = small_autoencoder();
+    job.rate.horizon = horizon;
     keeper_.emplace(rules_);
-    keeper_->begin(small_autoencoder(), "ada");
+    keeper_->begin(job, "ada");
   }
   ~Scene() { static_cast<void>(bool{set_log_level("info")}); }
 
@@ -77,7 +82,7 @@ class Scene {
     store(*keeper_, {&replica, {}, trainer_});
   }
   std::optional<ModelCard> kept() const {
-    const auto bytes = read_file(rules_.file);
+    const auto bytes = read_file(kept_);
     if (!bytes) return std::nullopt;
     auto model = read_model_file(*bytes);
     REQUIRE(model);
@@ -85,11 +90,13 @@ class Scene {
   }
   std::uint64_t round_kept() const { return kept() ? kept()->round : 0; }
   bool has_onnx() const { return exists(folder_ / "m.onnx"); }
+  bool uses_a_model() const { return !BoardModels(rules_, "ada").in_use().empty(); }
 
  private:
   static Replica at_round(std::uint64_t round) { return {{1, 0, 0, 1, 0, 0}, RoundId{round}}; }
 
   TemporaryFolder folder_;
+  std::string kept_;
   ModelRules rules_;
   std::optional<ModelKeeper> keeper_;
   std::shared_ptr<const Trainer> trainer_ = std::make_shared<DataOnly>();
@@ -134,6 +141,13 @@ class Board : public TemporaryFolder {
     const Replica replica = replica_of(run);
     store(keeper, {&replica, {}, std::make_shared<OwnLayer>(own)});
   }
+  /// Like an offer, puts the saved model of the job's last run into use.
+  void take(const std::string& job) const {
+    const BoardModels files({.file = *this / "m.safetensors"}, "ada");
+    const auto saved = read_stored(files.in_training(job));
+    REQUIRE(saved);
+    REQUIRE(files.write(saved->model, {.more = saved->more()}, BoardModels::Copy::Always));
+  }
   /// The value that the local layer begins with; 0 if it is that of the replica.
   float finds(const Run& run, bool given_start) const {
     const auto parameters = keeper_of(run).own_layers(replica_of(run), given_start)();
@@ -169,10 +183,12 @@ TEST_CASE("a run replaces no model of another run, but keeps its local layers", 
   const Board board;
   board.train({"doors", 1}, 10);
   board.train({"doors", 1}, 11);
+  CHECK(board.files() == 1);
+  board.take("doors");
   board.train({"pumps", 2}, 20);
   CHECK(board.own_in("m") == 11);
   CHECK(board.own_in("m.doors") == 11);
-  CHECK(board.own_in("m.pumps") == 20);
+  CHECK(board.own_in("m.pumps.training") == 20);
   CHECK(board.files() == 3);
   board.train({"doors", 3}, 30);
   CHECK(board.own_in("m.doors") == 11);
@@ -187,9 +203,11 @@ TEST_CASE("a run replaces no model of another run, but keeps its local layers", 
 TEST_CASE("the only file of an earlier version becomes that of its job", "[agent][model]") {
   const Board board;
   board.train({"doors", 1}, 10);
+  board.take("doors");
   std::filesystem::remove(board / "m.doors.safetensors");
   CHECK(board.finds({"doors", 1}, false) == 10);
   board.train({"pumps", 2}, 20);
+  board.take("pumps");
   CHECK(board.own_in("m.doors") == 10);
   CHECK(board.files() == 3);
 }
@@ -209,6 +227,7 @@ TEST_CASE("a run that continues a model takes the local layers that belong to it
 TEST_CASE("local layers that are untrained or have diverged replace nothing", "[agent][model]") {
   const Board board;
   board.train({"doors", 1}, 10);
+  board.take("doors");
   const std::uint64_t run = GENERATE(1U, 2U);
   board.train({"doors", run}, std::nullopt);
   board.train({"doors", run}, 5e21F);
@@ -238,7 +257,8 @@ TEST_CASE("the last model is written without the trainer while a gradient uses i
 }
 
 TEST_CASE("a board keeps the model a minute after the start, then once an hour", "[agent][model]") {
-  Scene scene;
+  const bool has_end = GENERATE(true, false);
+  Scene scene(has_end ? Horizon::Rounds : Horizon::Open);
   CHECK(scene.keeper().due() == kNever);
   scene.keeper().use(RunId{7}, {});
   scene.look(10, 0);
@@ -247,7 +267,8 @@ TEST_CASE("a board keeps the model a minute after the start, then once an hour",
   CHECK(scene.round_kept() == 0);
   scene.look(70, 5);
   CHECK(scene.round_kept() == 5);
-  CHECK(scene.has_onnx());
+  CHECK(scene.uses_a_model() == !has_end);
+  CHECK(scene.has_onnx() == !has_end);
   scene.look(70 + 3599, 900);
   CHECK(scene.round_kept() == 5);
   scene.look(70 + 3600, 900);
@@ -263,6 +284,7 @@ TEST_CASE("a board saves the model at the end of a run, with statistics of its d
   scene.finish(7);
   const auto card = scene.kept();
   REQUIRE(card);
+  CHECK_FALSE(scene.uses_a_model());
   CHECK(card->round == 7);
   CHECK(card->job == "normal");
   CHECK(card->normalisation == Normalisation{{1, 2}, {3, 4}});

@@ -45,6 +45,31 @@ TEST_CASE("a board considers each offer once, the older one first", "[agent][off
   CHECK(fetch(restarted) == 2);
 }
 
+TEST_CASE("a board that waits for the others decides again, without a second download",
+          "[agent][offers]") {
+  OfferClient client;
+  ModelOffer offer = offer_of(5);
+  offer.review = OfferReview::Open;
+  client.set_offers({offer});
+  REQUIRE(fetch(client) == 5);
+  client.decide({"room", 5, OfferOutcome::Waiting});
+  client.set_offers({offer});
+  CHECK(client.due() == kNever);
+  CHECK(client.waits_for_others());
+  OfferClient restarted(client.decisions());
+
+  offer.review = OfferReview::Passed;
+  client.set_offers({offer});
+  CHECK_FALSE(client.next_request(kStart));
+  CHECK(client.due() <= kStart);
+  const auto again = client.take_fetched();
+  REQUIRE(again);
+  CHECK((again->offer == offer && again->file->size() == 4));
+  CHECK_FALSE(client.waits_for_others());
+  restarted.set_offers({offer});
+  CHECK(fetch(restarted) == 5);
+}
+
 TEST_CASE("a failed offer is fetched again after growing waits", "[agent][offers]") {
   OfferClient client;
   client.set_offers({offer_of(5)});

@@ -64,6 +64,88 @@ TEST_CASE("a late board is offered the model that the others kept", "[deployment
   CHECK(fleet.runs_for("new") == Names{"1"});
 }
 
+/// Boards that use the model of run 1, and are offered that of run 2.
+class Review : public Fleet {
+ public:
+  explicit Review(const Names& boards) {
+    add_run({"room", {1, 10}}, true);
+    offer(1, {}, false, true);
+    for (const std::string& board : boards) {
+      hello(board, {"signet 0.12", 100}, true);
+      answer(board, OfferOutcome::Taken, 1);
+    }
+    SavedOffer saved{{0, "room", RunId{2}, "2", 2, 10}, "offered", "", {}, true};
+    saved.offer.review = OfferReview::Open;
+    add(saved, 100);
+    add_run({"room", {2, 20}}, true);
+  }
+
+  ModelOffer newest() const { return offers_for("a").back(); }
+};
+
+TEST_CASE("a run is declined by most of its comparing boards, or by half and two",
+          "[deployments]") {
+  const auto [declines, takes, is_declined] = GENERATE(table<int, int, bool>(
+      {{0, 0, false}, {1, 0, true}, {1, 1, false}, {2, 1, true}, {2, 2, true}, {2, 3, false}}));
+  const Names boards{"a", "b", "c", "d", "e"};
+  Review fleet(boards);
+  REQUIRE(fleet.newest().review == OfferReview::Open);
+  int answered = 0;
+  for (const std::string& board : boards) {
+    const bool has_declined = answered < declines || answered >= declines + takes;
+    BoardModel model{"room", fleet.newest().id,
+                     has_declined ? OfferOutcome::Declined : OfferOutcome::Taken, "",
+                     RunId{has_declined ? 1U : 2U}};
+    model.uncompared = answered++ >= declines + takes;
+    for (int i = 0; i < 2; ++i) fleet.report(board, {model});
+  }
+  fleet.close_review(fleet.newest().id);
+  CHECK(fleet.newest().review == (is_declined ? OfferReview::Declined : OfferReview::Passed));
+  CHECK(fleet.job("room")->accepted_run() == (is_declined ? 1 : 2));
+  CHECK(read_deployments(deployments_text(fleet.record()))->jobs == fleet.record().jobs);
+  CHECK(read_deployments(deployments_text(fleet.record()))->offers == fleet.record().offers);
+}
+
+TEST_CASE("late boards and --force change a review, but a rollback has none", "[deployments]") {
+  Review fleet({"a", "b", "c"});
+  fleet.answer("a", OfferOutcome::Declined, 1);
+  fleet.close_review(fleet.newest().id);
+  CHECK(fleet.declined_offer("room") != nullptr);
+  SECTION("a late board") {
+    fleet.answer("b", OfferOutcome::Taken, 2);
+    CHECK_FALSE(fleet.job("room")->is_declined("2"));
+  }
+  SECTION("--force") {
+    fleet.offer(2, {}, true);
+    CHECK_FALSE(fleet.job("room")->is_declined("2"));
+  }
+  SECTION("a rollback") {
+    SavedOffer back{{0, "room", RunId{1}, "1", 1, 10}};
+    back.offer.review = OfferReview::Open;
+    fleet.add(back, 100);
+    CHECK(fleet.newest().review == OfferReview::None);
+    CHECK(fleet.job("room")->is_declined("2"));
+  }
+  CHECK(fleet.declined_offer("room") == nullptr);
+}
+
+TEST_CASE("a far higher training loss withholds runs for a week", "[deployments]") {
+  Fleet fleet;
+  const auto night = [&fleet](std::uint64_t day, double loss, const char* kind = "absolute") {
+    RunAttendance run{"room", {day, static_cast<std::int64_t>(day) * 86'400}};
+    run.run.losses = {kind, 1, loss};
+    run.run.compares_losses = true;
+    fleet.add_run(run, day == 1);
+    return withholding_of(fleet, "room").text();
+  };
+  CHECK(night(1, 0.1).empty());
+  CHECK(night(2, 0.39).empty());
+  CHECK(night(3, 0.5, "squared").empty());
+  for (const std::uint64_t day : {4U, 10U})
+    CHECK(night(day, 0.5) == "its training loss is far above that of the last good run");
+  CHECK(night(11, 0.5).empty());
+}
+
 TEST_CASE("an offer to named boards holds until the next one for them", "[deployments]") {
   Fleet fleet;
   fleet.offer(2);

@@ -10,7 +10,7 @@ using Verdict = PageAccess::Verdict;
 const std::string kKey = "0123456789abcdef0123456789abcdef";
 
 PageAccess local() {
-  return {*parse_page_address("http://127.0.0.1:7380"), {"192.168.1.10", "attic"}, ""};
+  return {*parse_page_address("http://127.0.0.1:7380"), {"192.168.1.10", "attic"}, kKey};
 }
 PageAccess open_to_others() {
   return {*parse_page_address("http://0.0.0.0:7380"), {"192.168.1.10", "Attic"}, kKey};
@@ -33,14 +33,17 @@ TEST_CASE("the address of a page is taken apart", "[coordinator][page]") {
     CHECK_FALSE(parse_page_address(wrong));
 }
 
-TEST_CASE("on this machine everybody may look, under its own names", "[coordinator][page]") {
+TEST_CASE("on this machine the owner may look, under its own names", "[coordinator][page]") {
   for (const char* host : {"127.0.0.1:7380", "localhost:9999", "LOCALHOST", "[::1]:7380", "attic",
                            "attic.local:80", "192.168.1.10"})
-    CHECK(local().judge({host, "", "", ""}) == Verdict::Allowed);
+    CHECK(local().judge({host, "", "", "", true, true}) == Verdict::Allowed);
+  CHECK(local().judge({"localhost", "", "", ""}) == Verdict::NeedsKey);
+  CHECK(local().judge({"localhost", "", "", "key=" + kKey}) == Verdict::Remember);
+  CHECK(open_to_others().judge({"localhost", "", "", "", true, true}) == Verdict::NeedsKey);
   // Their scripts would read the page through the browser of somebody who may look.
   for (const char* host : {"", "evil.example", "localhost.evil.example:7380",
                            "127.0.0.1.evil.example", "attic.evil.example", "192.168.1.11"})
-    CHECK(local().judge({host, "", "", ""}) == Verdict::WrongHost);
+    CHECK(local().judge({host, "", "", "", true, true}) == Verdict::WrongHost);
 }
 
 TEST_CASE("other machines need the key, once in the link and then as a cookie",

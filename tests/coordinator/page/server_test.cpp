@@ -9,12 +9,15 @@
 
 #include "coordinator/page/compressed.hpp"
 #include "coordinator/page/page_server.hpp"
+#include "core/platform/net/socket_owner.hpp"
 #include "tests/coordinator/page/saved_scene.hpp"
 
 namespace signet {
 namespace page_server_test {
 
 using test::PageScene;
+
+const std::string kKey(32, 'a');
 
 /// What a server of this machine answers to these bytes, until it hangs up.
 std::string reply_to(std::uint16_t port, const std::string& request) {
@@ -36,16 +39,19 @@ std::string reply_to(std::uint16_t port, const std::string& request) {
 }
 
 struct ServedPage {
-  explicit ServedPage(const std::string& address = "http://127.0.0.1:0",
-                      const std::string& key = "") {
+  explicit ServedPage(const std::string& address = "http://127.0.0.1:0") {
     scene.snapshot();
-    auto opened = PageServer::open({*parse_page_address(address), {"attic"}, key}, scene.feed);
+    auto opened = PageServer::open({*parse_page_address(address), {"attic"}, kKey}, scene.feed);
     REQUIRE(opened);
     server = std::move(*opened);
   }
   std::string get(const std::string& path, const std::string& more = "Host: localhost\r\n",
                   const std::string& method = "GET") const {
-    return reply_to(server->address().port, method + " " + path + " HTTP/1.1\r\n" + more + "\r\n");
+    // An emulator does not tell that this is the owner.
+    const bool needs_key = server->address().is_loopback() && !tells_socket_owners();
+    const std::string key = needs_key ? "Authorization: Bearer " + kKey + "\r\n" : "";
+    return reply_to(server->address().port,
+                    method + " " + path + " HTTP/1.1\r\n" + more + key + "\r\n");
   }
 
   PageScene scene;
@@ -115,12 +121,11 @@ TEST_CASE("the server changes nothing and refuses names of others", "[coordinato
 }
 
 TEST_CASE("a link with the key opens the page for other machines", "[coordinator][page]") {
-  const std::string key(32, 'a');
-  const ServedPage page("http://127.0.0.1:0", key);
+  const ServedPage page("http://0.0.0.0:0");
   const std::string refused = page.get("/data/run");
   says(refused, "HTTP/1.1 401 ");
   says(refused, "signet page");
-  const std::string opened = page.get("/?key=" + key);
+  const std::string opened = page.get("/?key=" + kKey);
   says(opened, "HTTP/1.1 303 ");
   says(opened, "Location: ./\r\n");
   const auto at = opened.find("Set-Cookie: ") + 12;
@@ -131,8 +136,8 @@ TEST_CASE("a link with the key opens the page for other machines", "[coordinator
 TEST_CASE("a model is downloaded by the id of a listed run, with the page's key",
           "[coordinator][page]") {
   const test::TemporaryFolder folder;
-  const std::string key(32, 'a'), with_key = "&key=" + key;
-  ServedPage page("http://127.0.0.1:0", key);
+  const std::string with_key = "&key=" + kKey;
+  ServedPage page("http://0.0.0.0:0");
   const std::string model = to_text(test::sample_bytes(200'000, 1));
   test::save_run(folder, "unlisted", 1);
   test::listing(page.scene, {test::save_run(folder, "a\"\r\nb", 5, model)});
@@ -160,7 +165,7 @@ TEST_CASE("the error names a port that is in use", "[coordinator][page]") {
   const ServedPage page;
   const std::string taken = page.server->address().text();
   PageScene other;
-  const auto second = PageServer::open({*parse_page_address(taken), {}, ""}, other.feed);
+  const auto second = PageServer::open({*parse_page_address(taken), {}, kKey}, other.feed);
   REQUIRE_FALSE(second);
   CHECK(second.error().kind == ErrorKind::Unavailable);
   CHECK(second.error().message == taken + ": the port is in use");
@@ -184,7 +189,7 @@ TEST_CASE("a page of 1000 boards and a million rounds is served until the input 
   scene.feed.set_models([boards] { return boards; });
   scene.snapshot();
   const auto server =
-      PageServer::open({*parse_page_address("http://127.0.0.1:0"), {}, ""}, scene.feed);
+      PageServer::open({*parse_page_address("http://127.0.0.1:0"), {}, kKey}, scene.feed);
   REQUIRE(server);
   std::printf("%s\n", (*server)->address().text().c_str());
   std::fflush(stdout);

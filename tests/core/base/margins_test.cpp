@@ -74,19 +74,45 @@ TEST_CASE("only a hundred samples show that a model loses to the trivial answer"
   CHECK_FALSE(is_clearly_worse({.mean_error = 30}, trivial, 99));
 }
 
-TEST_CASE("the margin for a trainer's loss holds near and below zero", "[core][base]") {
+TEST_CASE("the margin for a trainer's loss holds near and below zero, in any unit",
+          "[core][base]") {
   struct Case {
-    double old, taken, declined;
+    double first, old, taken, declined;
   };
-  for (const auto& [old, taken, declined] :
-       {Case{2000, 2990, 3010}, Case{0.01, 0.0149, 0.0151}, Case{1e-4, 1e-3, 1.2e-3},
-        Case{1e-9, 9e-8, 2e-7}, Case{0, 0.4, 0.41}, Case{-1e-6, 0.4, 0.41}, Case{-2, -1.6, -1.59},
-        Case{-100, -95.1, -94.9}}) {
-    CAPTURE(old);
-    CHECK_FALSE(is_much_higher_loss(taken, old));
-    CHECK(is_much_higher_loss(declined, old));
-    CHECK(is_much_higher_loss(NAN, old));
+  const double unit = GENERATE(1e-6, 1.0, 1e6);
+  for (const auto& [first, old, taken, declined] :
+       {Case{1, 0.01, 0.0149, 0.0151}, Case{1, 1e-4, 1e-3, 1.2e-3}, Case{1, 1e-9, 9e-8, 2e-7},
+        Case{1, 0, 0.04, 0.06}, Case{2, -0.99, -0.85, -0.83}, Case{-99, -100, -95.1, -94.9}}) {
+    CAPTURE(old, unit);
+    CHECK_FALSE(is_much_higher_loss(taken * unit, old * unit, first * unit));
+    CHECK(is_much_higher_loss(declined * unit, old * unit, first * unit));
+    CHECK(is_much_higher_loss(NAN, old * unit, first * unit));
   }
+  CHECK(is_much_higher_loss(1.6 * unit, unit, std::nullopt));
+}
+
+TEST_CASE("the margin between two nights holds near and below zero, in any unit", "[core][base]") {
+  struct Case {
+    double first, good, usual, worse;
+  };
+  const double unit = GENERATE(1e-6, 1.0, 1e6);
+  for (const auto& [first, good, usual, worse] :
+       {Case{1, 0.1, 0.39, 0.41}, Case{1, 1e-5, 0.019, 0.021}, Case{1, 0, 0.24, 0.26},
+        Case{2, -2, -1.1, -0.9}}) {
+    CAPTURE(good, unit);
+    CHECK_FALSE(is_far_higher_loss(usual * unit, good * unit, first * unit));
+    CHECK(is_far_higher_loss(worse * unit, good * unit, first * unit));
+  }
+  CHECK_FALSE(is_far_higher_loss(5, -1, std::nullopt));
+  CHECK_FALSE(is_far_higher(5, 0));
+}
+
+TEST_CASE("a night without mistakes does not make a few of them far more", "[core][base]") {
+  const auto wrong = [](double count) { return Mistakes{.classes = {{200, count}}}; };
+  CHECK_FALSE(has_far_more_mistakes(wrong(10), 0));
+  CHECK(has_far_more_mistakes(wrong(12), 0));
+  CHECK_FALSE(has_far_more_mistakes(wrong(42), 0.05));
+  CHECK(has_far_more_mistakes(wrong(44), 0.05));
 }
 
 TEST_CASE("an error that is no number exceeds each margin", "[core][base]") {

@@ -1,0 +1,50 @@
+#include "agent/model/good_night.hpp"
+
+#include <cmath>
+#include <optional>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "core/base/from_text.hpp"
+#include "core/config/text.hpp"
+
+namespace signet {
+namespace good_night_detail {
+
+/// The figure that judges a model, and its key in the model file.
+std::pair<const char*, std::optional<double>> error_of(const ModelScore& score) {
+  if (score.accuracy)
+    return {score.balanced_accuracy ? "board_balanced_mistakes" : "board_mistakes",
+            score.mistakes()};
+  if (score.mean_error) return {"board_mean_error", score.mean_error};
+  return {"board_loss", score.loss};
+}
+
+}  // namespace good_night_detail
+
+void add_night_score(const ModelScore& score, Metadata& metadata) {
+  if (const auto [key, error] = good_night_detail::error_of(score); error && std::isfinite(*error))
+    metadata.emplace_back(key, config::toml_number(*error));
+}
+
+void add_nights(const Candidate& candidate, const ModelScore& score, const ModelLabels& in_use,
+                Evidence& evidence) {
+  if (candidate.hold == Candidate::Hold::Never || evidence.has_periods) return;
+  const auto [key, error] = good_night_detail::error_of(score);
+  evidence.tonight = error;
+  evidence.good_night = from_text<double>(in_use.text(key));
+  evidence.hold_is_over = candidate.hold == Candidate::Hold::Over;
+}
+
+std::string worse_night_text(const Evidence& evidence, const std::string& figures) {
+  const double good = evidence.good_night.value_or(0);
+  return fmt::format(
+      "the night is much worse than that of the old model, which then had {}, and the new model is "
+      "not clearly better, with {}",
+      evidence.compared.mistakes.classes.empty() ? fmt::format("{:.3g}", good)
+                                                 : fmt::format("{:.1f} %", 100 * (1 - good)),
+      figures);
+}
+
+}  // namespace signet
