@@ -4,13 +4,13 @@
 #include <array>
 #include <ctime>
 #include <map>
-#include <sstream>
 #include <vector>
 
 #include <fmt/format.h>
 
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/differing_keys.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
@@ -104,11 +104,6 @@ class Section {
     if (is_new) rows_.emplace_back(runs_ + 1, "-").front() = "  " + label;
     rows_[place->second][run + 1] = std::move(cell);
   }
-  void drop_equal_rows() {
-    std::erase_if(rows_, [](const TableRow& row) {
-      return std::equal(row.begin() + 2, row.end(), row.begin() + 1);
-    });
-  }
   /// Has the title as its first row; "" without rows.
   std::string text(const char* title, const TextLayout& layout) const {
     if (rows_.empty()) return "";
@@ -132,11 +127,19 @@ class Section {
   std::vector<TableRow> rows_;
 };
 
-void add_settings(const RunResult& run, std::size_t column, Section& settings) {
-  std::istringstream lines(run.settings);
-  for (std::string line; std::getline(lines, line);)
-    if (const auto at = line.find(" = "); at != std::string::npos)
-      settings.set(line.substr(0, at), column, line.substr(at + 3));
+Section keys_section(std::span<const RunResult> runs) {
+  Section keys(runs.size());
+  for (const auto& [key, values] : differing_keys(runs))
+    for (std::size_t i = 0; i < values.size(); ++i) keys.set(key, i, values[i].value_or("-"));
+  return keys;
+}
+
+Section votes_section(std::span<const RunResult> runs) {
+  Section votes(runs.size());
+  for (std::size_t i = 0; i < runs.size(); ++i)
+    for (const BoardResult& one : runs[i].boards)
+      if (one.votes) votes.set(one.name, i, std::to_string(*one.votes));
+  return votes;
 }
 
 }  // namespace runs_tables_detail
@@ -220,7 +223,7 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
   if (detail::shows_trivial(runs, layout))
     add("trivial answer",
         [&layout](const R& r) { return score_text(detail::shown_trivial(r, layout), r.targets); });
-  detail::Section boards(runs.size()), classes(runs.size()), settings(runs.size());
+  detail::Section boards(runs.size()), classes(runs.size());
   for (std::size_t i = 0; i < runs.size(); ++i) {
     const ScoreStyle measure = measure_in(layout, runs[i]);
     for (const BoardResult& one : runs[i].boards)
@@ -231,13 +234,13 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
                           : ""));
     for (const ClassAnswer& one : runs[i].classes)
       classes.set(one.name, i, detail::class_text(one, runs[i], measure));
-    detail::add_settings(runs[i], i, settings);
   }
-  settings.drop_equal_rows();
   boards.append_to(table, "by board");
   classes.append_to(table, "by class");
+  detail::votes_section(runs).append_to(table, "votes");
   // Long values, such as layers, would widen the columns of all results.
-  table.add_lines(settings.text("keys that differ", layout) + detail::network_line(runs));
+  table.add_lines(detail::keys_section(runs).text("keys that differ", layout) +
+                  detail::network_line(runs));
   for (const RunResult& run : runs) {
     table.add_lines(detail::verdict_line(run) + detail::remark_lines(run));
     if (!run.withheld.empty())

@@ -13,6 +13,7 @@
 #include "cli/wrapping.hpp"
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
+#include "coordinator/control/board_state.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
@@ -295,10 +296,15 @@ std::string agents_note(const StatusAnswer& s, std::span<const AgentAnswer> agen
                         const TextLayout& layout) {
   const bool has_figures = std::ranges::any_of(
       agents, [](const AgentAnswer& a) { return a.findings.samples > 0 || has_holdout(a); });
-  if (layout.is_full() || !has_figures) return "";
+  if (layout.is_full()) return "";
+  std::string text;
+  for (const std::string& line :
+       remedy_lines({.name = s.job, .problems = problems_in_run(s, agents)}))
+    text += line + "\n";
   const std::string run = s.serving ? "run " + s.id + " of " : "";
-  return wrapped_lines("the figures are those of " + run + "the job " + quoted_text(s.job) + "\n",
-                       layout.width);
+  if (has_figures)
+    text += "the figures are those of " + run + "the job " + quoted_text(s.job) + "\n";
+  return wrapped_lines(text, layout.width);
 }
 
 std::string agents_table(std::span<const AgentAnswer> agents, const TextLayout& layout,

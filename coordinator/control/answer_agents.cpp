@@ -15,6 +15,7 @@ AgentState state_of(const Member& m, const RoundStatus& status, Instant now) {
   if (!m.live() && m.declined && now - m.last_heard() < Connection::kSilence)
     return AgentState::Declined;
   if (!m.live()) return m.lost() || m.peer().empty() ? AgentState::Lost : AgentState::Left;
+  if (m.disconnected()) return AgentState::Lost;
   if (!m.ready()) return AgentState::Loading;
   if (status.phase != RunPhase::Voting) return AgentState::Ready;
   if (m.statistics.is_abstaining()) return AgentState::Abstaining;

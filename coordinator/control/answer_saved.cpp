@@ -68,6 +68,10 @@ void restore_findings(const BoardResult& board, AgentAnswer& agent) {
   found.samples = agent.findings.samples;
   agent.findings = std::move(found);
   agent.remark = board.remark;
+  agent.votes = board.votes.value_or(0);
+  agent.abstentions = board.abstentions.value_or(0);
+  agent.late = board.late.value_or(0);
+  agent.mismatch = board.mismatch;
 }
 
 }  // namespace

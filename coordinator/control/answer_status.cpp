@@ -206,6 +206,10 @@ StatusAnswer answer_status(const RoundMachine& machine, const RunFigures& figure
   answer.agents_live = roster.live_count();
   answer.agents_ready = roster.ready_count();
   answer.quorum = status.quorum;
+  answer.awaits_reconnections = status.expected > 0;
+  for (const auto& [name, member] : roster.members())
+    if (member.lost() && !member.peer().empty() && !machine.rounds_over())
+      answer.silent_boards.push_back(name);
   if (status.phase == RunPhase::Voting) add_open_round(machine, status, now, answer);
   if (status.rate) answer.rate = double{*status.rate};
   answer.train_loss = status.train_loss;

@@ -62,6 +62,8 @@ struct JobHealth {
   std::vector<JobProblem> problems = {};  ///< the worst first
   std::string deployed_run = {};     ///< the run last offered to all; not good_run after a rollback
   std::int64_t overdue_after_s = 0;  ///< see JobSchedule
+  std::string last_run = {};         ///< the last one that is done or has failed; "": none
+  std::string losses = {};           ///< losses_text() of that run, unless it was offered
 };
 
 /// The bytes that a run has cost one board: the mean of its boards, with the download of its model,
@@ -137,12 +139,15 @@ struct StatusAnswer {
   ModelOutcome model_outcome = {};
   std::string offered_model;              ///< the file that boards get: `model` or `best_model`
   std::vector<std::string> retired_jobs;  ///< which `jobs` leaves out
-  ModelUse model_use = {};                ///< only for the page, so `--json` lacks it
+  // Only within the coordinator, so `--json` lacks them:
+  std::vector<std::string> silent_boards;  ///< those that the run has lost to silence, sorted
+  bool awaits_reconnections = false;       ///< boards from before a restart are still expected
+  ModelUse model_use = {};
 };
 
 inline constexpr std::size_t kAwaitedNamesMax = 16;
 
-/// State of an agent. Numbers are since the coordinator started.
+/// State of an agent. Numbers are since the coordinator opened the run, or from its BoardResult.
 struct AgentAnswer {
   std::string name;
   KeyState key = {};
@@ -188,6 +193,9 @@ struct BoardResult {
   std::string remark;
   ModelScore adapted = {};  ///< of its own copy, on the same samples
   BoardFindings findings = {};
+  // As in AgentAnswer, but over all restarts. None if it gave no answer, or in a run of 0.11.
+  std::optional<std::uint64_t> votes = {}, abstentions = {}, late = {};
+  std::optional<double> mismatch = {};
 };
 
 /// Agents sorted by name.

@@ -36,13 +36,18 @@ class Search {
  private:
   /// Null unless the board is connected.
   const Connection* connection_of(const std::string& board) const {
+    if (std::ranges::binary_search(facts_.status.silent_boards, board)) return nullptr;
     const Connection* connection = facts_.connections.find(board);
     return connection != nullptr && connection->is_connected(facts_.now) ? connection : nullptr;
   }
 
-  bool may_return(const std::string& board) const {
+  /// It has not had the time to return since the coordinator started or woke.
+  bool is_reconnecting(const std::string& board) const {
+    const Connection* connection = facts_.connections.find(board);
+    if (connection != nullptr && connection->peer.empty() && connection->is_returning(facts_.now))
+      return true;
     const auto& boards = facts_.deployments.record().boards;
-    return boards.contains(board) && boards.at(board).is_far &&
+    return connection_of(board) == nullptr && boards.contains(board) && boards.at(board).is_far &&
            facts_.connections.may_return(board, facts_.now);
   }
 
@@ -58,8 +63,7 @@ class Search {
     if (job_.good_run != 0 && job_.last.needs_all && !member.in_model)
       add(Problem::NotInModel, board, "", false);
     const Connection* connection = connection_of(board);
-    if (connection == nullptr && may_return(board))
-      return add(Problem::Reconnecting, board, "", false);
+    if (is_reconnecting(board)) return add(Problem::Reconnecting, board, "", false);
     if (connection == nullptr) return add(Problem::Absent, board);
     if (!member.last.attendance.took_part()) look_at_absence(board, member);
     const bool was_odd = member.last.odd && member.last.attendance.took_part();

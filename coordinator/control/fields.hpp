@@ -135,6 +135,8 @@ void each_health_field(Answer& a, Visit&& visit) {
   visit.later("problems", a.problems);
   visit.later("deployed_run", a.deployed_run);
   visit.later("overdue_after_s", a.overdue_after_s);
+  visit.later("last_run", a.last_run);
+  visit.later("losses", a.losses);
 }
 
 template <typename Answer, typename Visit>
@@ -263,6 +265,10 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit("loss", a.score.loss);
   visit("remark", a.remark);
   visit.later("mean_error", a.score.mean_error);
+  visit.later("votes", a.votes);
+  visit.later("abstentions", a.abstentions);
+  visit.later("late", a.late);
+  visit.later("mismatch", a.mismatch);
   each_adapted_field(a, visit);
   each_board_finding(a.findings, visit);
 }

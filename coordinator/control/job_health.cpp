@@ -8,6 +8,7 @@
 #include "coordinator/control/rollback.hpp"
 #include "coordinator/control/words.hpp"
 #include "coordinator/deployment/task_label.hpp"
+#include "coordinator/deployment/withholding.hpp"
 #include "core/base/text.hpp"
 
 namespace signet {
@@ -90,6 +91,23 @@ std::vector<std::string> first_boards(const JobHealth& health, Problem kind) {
   return {names.begin(), names.end()};
 }
 
+/// Those that are reconnecting are not connected either.
+std::vector<std::string> missing_boards(const JobHealth& health) {
+  std::vector<std::string> boards = first_boards(health, Problem::Absent);
+  for (std::string& board : first_boards(health, Problem::Reconnecting))
+    boards.push_back(std::move(board));
+  std::ranges::sort(boards);
+  boards.resize(std::min(boards.size(), kAwaitedNamesMax));
+  return boards;
+}
+
+void add_last_run(const RunResult& last, const JobRecord* job, JobHealth& health) {
+  health.last_run = last.id;
+  if (job != nullptr && std::to_string(job->last.number) == last.id &&
+      job->last.number != job->good_run && last.state == RunStatus::Done)
+    health.losses = losses_text(*job);
+}
+
 JobHealth health_of(const HealthFacts& facts, const std::string& name, const RunsOfJob& runs) {
   JobHealth health{name, true, "no good run yet"};
   if (runs.last != nullptr && runs.last->awaits_faults) health.text = runs.last->ended;
@@ -98,6 +116,7 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
   health.healthy = std::ranges::none_of(health.problems, &JobProblem::needs_action);
   const JobRecord* job = facts.deployments.job(name);
   if (job != nullptr) health.boards = job->boards.size();
+  if (runs.last != nullptr) add_last_run(*runs.last, job, health);
   if (job != nullptr && job->accepted_run() != 0) {
     const std::int64_t time = job->is_last_offer_declined() ? job->earlier_time : job->good_time;
     health.good_run = std::to_string(job->accepted_run());
@@ -113,9 +132,9 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
     if (problem.kind != Problem::NotInLastRun &&
         (problem.kind != Problem::Inaccurate || problem.needs_action))
       health.text += "; " + problem.text;
-  if (health.healthy && job != nullptr && first_boards(health, Problem::Reconnecting).empty())
+  health.missing = missing_boards(health);
+  if (health.healthy && job != nullptr && health.missing.empty())
     health.text += "; " + counted(health.boards, "board") + " connected";
-  health.missing = first_boards(health, Problem::Absent);
   health.absent = first_boards(health, Problem::NotInLastRun);
   health.odd = first_boards(health, Problem::OddData);
   health.stale = first_boards(health, Problem::NoNewData);

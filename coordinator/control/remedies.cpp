@@ -66,17 +66,21 @@ std::string own_log_text(const std::string& job) {
          "agent";
 }
 
+Words of_unreachable(const std::vector<std::string>& boards) {
+  const std::string names = names_text(boards, kBoardsNamed);
+  return {"missing: " + names, "Check the power and network of " + names + "."};
+}
+
 Words of_missing(const Affected& affected, const std::string& name,
                  const Deployments& deployments) {
   const JobRecord& job = *deployments.job(name);
   const std::size_t rest = job.boards.size() - affected.boards.size();
-  const std::string names = names_text(affected.boards, kBoardsNamed);
-  const std::string check = "Check the power and network of " + names + ".";
+  Words check = of_unreachable(affected.boards);
   // New boards may have trained the last run without any of the job's own.
-  if (rest == 0 && !(job.last.is_useful && job.lacking_boards() == affected.boards))
-    return {"missing: " + names, check};
-  return {"missing: " + names,
-          check + (affected.boards.size() == 1 ? " If it is" : " If they are") + " gone for good" +
+  if (rest == 0 && !(job.last.is_useful && job.lacking_boards() == affected.boards)) return check;
+  return {check.cause,
+          check.remedy + (affected.boards.size() == 1 ? " If it is" : " If they are") +
+              " gone for good" +
               (rest > 0 && rest < job.last.boards_min ? ", set " + lower_agents(rest) + ", and "
                                                       : ", ") +
               run_giving_up(losses_text({}, deployments.own_classes(affected.boards, name))),
@@ -177,6 +181,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
   const std::string why = the_reason(affected.detail);
   switch (kind) {
     case Problem::Absent: return of_missing(affected, name, deployments);
+    case Problem::Reconnecting: return {"reconnecting: " + names};
     case Problem::Failed:
       return {"the model was not taken: " + names,
               why + "The agent tries again by itself. " + on + "the details are in",
@@ -392,6 +397,11 @@ JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::
   auto [cause, remedy, command] = remedies_detail::of_boards(kind, affected, name, deployments);
   if (affected.urgent.empty()) return {kind, std::move(cause), affected.boards, false};
   return {kind, std::move(cause), affected.boards, true, std::move(remedy), std::move(command)};
+}
+
+JobProblem problem_of_lost(const std::vector<std::string>& boards) {
+  remedies_detail::Words words = remedies_detail::of_unreachable(boards);
+  return {Problem::Absent, std::move(words.cause), boards, true, std::move(words.remedy)};
 }
 
 JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,

@@ -16,6 +16,9 @@ inline constexpr const char* kListTimers = "systemctl list-timers --all 'signet-
 JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::string& name,
                              const Deployments& deployments);
 
+/// The problem of `boards` that a run has lost before they became boards of its job.
+JobProblem problem_of_lost(const std::vector<std::string>& boards);
+
 /// The problem of a job whose last `run` was not good. It has no remedy if one of the `boards`
 /// does.
 JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,

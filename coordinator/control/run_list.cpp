@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "coordinator/control/differing_keys.hpp"
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/control/upgrades.hpp"
@@ -66,6 +67,16 @@ Json list_of(std::span<const RunResult> runs, bool details) {
   return Json{{"runs", std::move(list)}};
 }
 
+Json keys_of(std::span<const RunResult> runs) {
+  Json keys = Json::array();
+  for (const DifferingKey& one : differing_keys(runs)) {
+    Json values = Json::array();
+    for (const auto& value : one.values) values.push_back(to_json_value(value));
+    keys.push_back({{"key", one.key}, {"values", std::move(values)}});
+  }
+  return keys;
+}
+
 void add_holdout(const StatusAnswer& saved, StatusAnswer& status) {
   status.holdout = saved.holdout;
   status.holdout_boards = saved.holdout_boards;
@@ -110,8 +121,8 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
   std::vector<BoardResult> boards;
   for (const AgentAnswer& a : agents) {
     const BoardFindings& found = a.findings;
-    const bool has_result = found.samples > 0 || !a.remark.empty() || found.dropped_out ||
-                            !found.attendance.detail.empty();
+    const bool has_result = found.samples > 0 || a.votes > 0 || !a.remark.empty() ||
+                            found.dropped_out || !found.attendance.detail.empty();
     if (!has_result) continue;
     boards.push_back({.name = a.name,
                       .holdout_samples = a.holdout_samples,
@@ -119,8 +130,25 @@ std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents) {
                       .remark = a.remark,
                       .adapted = a.adapted,
                       .findings = found});
+    if (a.votes + a.abstentions + a.late == 0) continue;
+    BoardResult& board = boards.back();
+    board.votes = a.votes;
+    board.abstentions = a.abstentions;
+    board.late = a.late;
+    board.mismatch = a.mismatch;
   }
   return boards;
+}
+
+void add_earlier_answers(std::span<const BoardResult> earlier, std::span<AgentAnswer> agents) {
+  for (AgentAnswer& agent : agents) {
+    const auto board = std::ranges::lower_bound(earlier, agent.name, {}, &BoardResult::name);
+    if (board == earlier.end() || board->name != agent.name) continue;
+    agent.votes += board->votes.value_or(0);
+    agent.abstentions += board->abstentions.value_or(0);
+    agent.late += board->late.value_or(0);
+    if (!agent.mismatch) agent.mismatch = board->mismatch;
+  }
 }
 
 void add_saved(const SavedResults& saved, StatusAnswer& status) {
@@ -260,7 +288,9 @@ Result<std::vector<RunResult>> read_runs(std::string_view answer) {
 }
 
 std::string runs_json(std::span<const RunResult> runs, bool details) {
-  return print_json(run_list_detail::list_of(runs, details), 2) + "\n";
+  Json json = run_list_detail::list_of(runs, details);
+  if (details) json["differing_keys"] = run_list_detail::keys_of(runs);
+  return print_json(json, 2) + "\n";
 }
 
 }  // namespace signet

@@ -28,6 +28,10 @@ Result<SavedResults> unpack_results(ByteView saved);
 /// The agents that have taken part or tried to.
 std::vector<BoardResult> board_results(std::span<const AgentAnswer> agents);
 
+/// Adds the answers that the boards gave before the coordinator opened the run again. Both lists
+/// are sorted by name.
+void add_earlier_answers(std::span<const BoardResult> earlier, std::span<AgentAnswer> agents);
+
 /// Fills in what is unknown in `status` or `agents`, for example after a restart. Classes and the
 /// worst board are only taken from the evaluation in status.quality.
 void add_saved(const SavedResults& saved, StatusAnswer& status);
@@ -104,7 +108,7 @@ std::string runs_answer(std::span<const RunResult> runs, bool details);
 /// For clients. Fails like read_status().
 Result<std::vector<RunResult>> read_runs(std::string_view answer);
 
-/// {"runs": [...]} with a final line break, for programs.
+/// {"runs": [...]} with a final line break, for programs. With `details`, also "differing_keys".
 std::string runs_json(std::span<const RunResult> runs, bool details);
 
 }  // namespace signet

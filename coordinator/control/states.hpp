@@ -68,7 +68,7 @@ enum class AgentState {
   Voting,      ///< rounds wait for its votes
   Abstaining,  ///< answers rounds, but its last answer was an abstention
   Late,        ///< sends heartbeats, but rounds do not wait for it any more
-  Lost,        ///< silent beyond the limit, or not back after a restart of the coordinator
+  Lost,        ///< disconnected, silent beyond the limit, or not back after a restart
   Left,        ///< left by itself or was removed
   Absent,      ///< has or had a key, and has not taken part in this run
   Idle,        ///< connected to a coordinator that has no open run
@@ -117,6 +117,7 @@ enum class Problem {
   Overdue,         ///< no run has begun for longer than the owner expects
   Failed,          ///< the board could not take a model
   Absent,          ///< it is not connected
+  Reconnecting,    ///< the coordinator has just started, and still expects it
   // It is connected, and has missed the last run for this reason:
   NoTrainer,
   UnfitData,
@@ -149,6 +150,7 @@ inline constexpr std::array kProblemWords{"",
                                           "overdue",
                                           "failed",
                                           "absent",
+                                          "reconnecting",
                                           "no_trainer",
                                           "unfit_data",
                                           "only_alarms",

@@ -66,6 +66,10 @@ void Operators::add_fleet(StatusAnswer& status, Instant now) const {
   if (registrar_ != nullptr) status.unknown_boards = registrar_->unknown_boards().list(now);
   if (const auto run = std::ranges::find(*runs_, status.id, &RunResult::id); run != runs_->end())
     status.continued = run->continued;
+  status.awaits_reconnections |=
+      std::ranges::any_of(models_.connections().by_name(), [now](const auto& board) {
+        return board.second.peer.empty() && board.second.is_returning(now);
+      });
   status.retired_jobs.clear();
   for (const auto& [job, schedule] : models_.deployments().record().schedules)
     if (schedule.is_retired) status.retired_jobs.push_back(job);

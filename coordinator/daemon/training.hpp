@@ -126,6 +126,7 @@ class Training final : public RunView {
   SavedResults saved_results_;  // as in the state file
   BoardTraffic saved_traffic_;  // as the state file had it at the beginning
   Traffic sizing_traffic_;
+  std::vector<BoardResult> boards_at_opening_;
   bool results_changed_ = false, carries_ = false;
   Instant next_results_ = Instant::min();  // earliest time to save them again
   bool untidy_ = false;                    // the store has changed since its last tidy()

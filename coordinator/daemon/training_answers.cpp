@@ -80,6 +80,7 @@ Status Training::restore_board_results() {
   if (!results) return results.error();
   saved_results_ = std::move(*results);
   saved_traffic_ = saved_results_.status.traffic;
+  boards_at_opening_ = saved_results_.boards;
   if (parts_.page != nullptr) parts_.page->remember(saved_results_);
   return {};
 }
@@ -101,6 +102,7 @@ void Training::save_board_results() {
     return answer_agents(parts_.machine, parts_.fleet, after, now, true);
   });
   add_saved(saved_results_, boards);
+  add_earlier_answers(boards_at_opening_, boards);
   const std::int64_t time =
       rounds_ > 0 || saved_results_.time == 0 ? unix_time() : saved_results_.time;
   saved_results_ = {time, status(now), board_results(boards)};

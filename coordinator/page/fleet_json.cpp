@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "coordinator/control/alarm_words.hpp"
+#include "coordinator/control/board_state.hpp"
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/json_fields.hpp"
 
@@ -39,14 +40,15 @@ struct RankedBoard {
 };
 
 /// With the problems that the board shows by itself.
-RankedBoard ranked(const BoardModelsAnswer& board, const std::vector<AgentAnswer>& agents) {
+RankedBoard ranked(const BoardModelsAnswer& board, const PageSnapshot& snapshot) {
+  const std::vector<AgentAnswer>& agents = snapshot.agents;
   RankedBoard one{&board, board.connected};
   const auto agent = std::ranges::lower_bound(agents, board.name, {}, &AgentAnswer::name);
   if (agent != agents.end() && agent->name == board.name) {
     if (agent->state == AgentState::Lost) one.connected = false;
     if (agent->failed) one = {&board, one.connected, agent->remark, {Problem::Failed}};
   }
-  if (!one.connected) one.problems.insert(Problem::Absent);
+  if (!one.connected && !snapshot.status.awaits_reconnections) one.problems.insert(Problem::Absent);
   for (const ModelAnswer& model : board.models)
     for (const Problem problem : problems_of(model)) one.problems.insert(problem);
   return one;
@@ -69,7 +71,7 @@ std::vector<RankedBoard> ranked_boards(const PageSnapshot& snapshot, std::string
   std::vector<RankedBoard> boards;
   boards.reserve(snapshot.models.size());
   for (const BoardModelsAnswer& board : snapshot.models) {
-    boards.push_back(ranked(board, snapshot.agents));
+    boards.push_back(ranked(board, snapshot));
     boards.back().has_job =
         of_jobs.contains(board.name) || std::ranges::any_of(board.models, is_of_job);
     if (knows_boards) boards.back().problems = of_jobs[board.name];
@@ -105,13 +107,38 @@ Json model_json(const ModelAnswer& model, const ListedRuns& listed) {
           {"problems", names_of(problems_of(model))}};
 }
 
-Json ranked_json(const RankedBoard& one, const ListedRuns& listed) {
+Json states_json(const RankedBoard& one, const StatusAnswer& status) {
+  Json states = Json::array();
+  const auto add = [&states](const BoardCondition& state) {
+    states.push_back({{"text", state.text}, {"mood", to_string(state.mood)}});
+  };
+  for (const Problem problem : one.problems) add(condition_of(problem));
+  if (states.empty())
+    add(one.connected ? BoardCondition{"connected", Mood::Good}
+                      : condition_while_away(one.board->name, status));
+  return states;
+}
+
+Json remedies_json(const std::string& board, const PageSnapshot& snapshot) {
+  std::vector<JobProblem> problems = problems_in_run(snapshot.status, snapshot.agents);
+  for (const JobHealth& job : snapshot.status.jobs)
+    problems.insert(problems.end(), job.problems.begin(), job.problems.end());
+  std::erase_if(problems,
+                [&](const JobProblem& one) { return std::ranges::count(one.boards, board) == 0; });
+  return to_json_value(problems);
+}
+
+Json ranked_json(const RankedBoard& one, const ListedRuns& listed, const StatusAnswer& status) {
   const BoardModelsAnswer& board = *one.board;
   Json models = Json::array();
   for (const ModelAnswer& model : board.models) models.push_back(model_json(model, listed));
-  return {{"name", board.name},         {"software", board.software},
-          {"connected", one.connected}, {"heard", to_json_value(board.heard)},
-          {"failure", one.failure},     {"problems", names_of(one.problems)},
+  return {{"name", board.name},
+          {"software", board.software},
+          {"connected", one.connected},
+          {"heard", to_json_value(board.heard)},
+          {"failure", one.failure},
+          {"problems", names_of(one.problems)},
+          {"states", states_json(one, status)},
           {"models", std::move(models)}};
 }
 
@@ -191,10 +218,13 @@ std::string fleet_json(const PageSnapshot& snapshot, const FleetSelection& selec
   std::ranges::stable_sort(boards, {}, &RankedBoard::worst);
   Json list = Json::array();
   for (std::size_t i = 0; i < std::min(boards.size(), selection.count_max); ++i)
-    list.push_back(ranked_json(boards[i], listed));
+    list.push_back(ranked_json(boards[i], listed, snapshot.status));
+  if (!selection.name.empty() && !list.empty())
+    list.front()["remedies"] = remedies_json(selection.name, snapshot);
   return print_json({{"total", snapshot.models.size()},
                      {"matching", boards.size()},
                      {"connected", connected},
+                     {"reconnecting", snapshot.status.awaits_reconnections},
                      {"problems", std::move(problems)},
                      {"alarms", std::move(alarms)},
                      {"last_week", last_week_text(snapshot.models, job)},

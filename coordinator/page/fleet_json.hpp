@@ -21,13 +21,16 @@ struct FleetSelection {
 /// The fleet for the page's script. Its size depends on the selection, not on that of the fleet:
 ///   total, matching    the numbers of all boards and of the selected ones before `count_max`
 ///   connected          the number of all connected boards
+///   reconnecting       true while boards from before a restart are still expected
 ///   problems           [{problem, boards}]: each board counts for its worst one
 ///   in_use             [{job, id, listed, boards}]: the models that most boards use
-///   boards             [{name, software, connected, heard, failure, problems, models}], those
-///                      with the worst problems first
+///   boards             [{name, software, connected, heard, failure, problems, states, remedies,
+///                      models}], those with the worst problems first
 /// A model has the keys of `signet models --json`, `listed` and `problems`; its `id` is the value
 /// of `run` if the run has no known name. `listed` is true if the list of runs has that run.
-/// Problems are words of Problem, the worst first.
+/// Problems are words of Problem, the worst first. `states` has a BoardCondition for each of them,
+/// or one for the connection. Only a board that is selected by its name has `remedies`: the
+/// problems of all jobs that name it.
 std::string fleet_json(const PageSnapshot& snapshot, const FleetSelection& selection);
 
 }  // namespace signet

@@ -32,7 +32,7 @@ void PageFeed::begin_run(std::uint64_t dimension, Instant start) {
   saved_ = {};
   sampler_ = StripSampler(start);
   dimension_ = dimension;
-  rounds_ = votes_ = updates_ = 0;
+  rounds_ = votes_ = updates_ = planned_rounds_ = 0;
   expire();
 }
 
@@ -61,6 +61,7 @@ void PageFeed::remember(const Evaluated& evaluation) {
 
 void PageFeed::add(const RoundReport& report) {
   ++rounds_;
+  planned_rounds_ = std::max(planned_rounds_, report.rounds);
   votes_ += report.voters;
   updates_ += report.live;
   history_.add({report.round, double{report.rate}, report.train_loss, report.margin,
@@ -72,6 +73,7 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   made->number = ++made_;
   made->status = std::move(status);
   if (complete_) complete_(made->status);
+  made->planned_rounds = std::max(planned_rounds_, made->status.rounds);
   made->agents = std::move(agents);
   made->runs = runs_;
   if (models_) made->models = models_();
@@ -89,8 +91,8 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   return made;
 }
 
-SharedPageSnapshot PageFeed::make(const RoundMachine& machine, const Enrolment* fleet,
-                                  const RunFigures& figures, Instant now) {
+std::shared_ptr<PageSnapshot> PageFeed::make(const RoundMachine& machine, const Enrolment* fleet,
+                                             const RunFigures& figures, Instant now) {
   auto made = make(answer_status(machine, figures, now), all_agents([&](std::string_view after) {
                      return answer_agents(machine, fleet, after, now);
                    }));
@@ -125,11 +127,12 @@ void PageFeed::show_idle(StatusAnswer status, std::vector<AgentAnswer> agents, b
   wanted_ = false;
   auto made = make(std::move(status), std::move(agents));
   made->has_keys = has_keys;
-  made->strips = nullptr;
+  if (made->status.round == 0) made->strips = nullptr;
   publish(std::move(made), now, false);
 }
 
-void PageFeed::publish(SharedPageSnapshot made, Instant now, bool last) {
+void PageFeed::publish(std::shared_ptr<PageSnapshot> made, Instant now, bool last) {
+  made->is_final = last;
   const std::lock_guard lock(mutex_);
   latest_ = std::move(made);
   latest_at_ = now;

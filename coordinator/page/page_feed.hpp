@@ -78,9 +78,9 @@ class PageFeed {
   bool requested_within(Instant now, Duration time) const;
 
  private:
-  void publish(SharedPageSnapshot made, Instant now, bool last);
-  SharedPageSnapshot make(const RoundMachine& machine, const Enrolment* fleet,
-                          const RunFigures& figures, Instant now);
+  void publish(std::shared_ptr<PageSnapshot> made, Instant now, bool last);
+  std::shared_ptr<PageSnapshot> make(const RoundMachine& machine, const Enrolment* fleet,
+                                     const RunFigures& figures, Instant now);
   std::shared_ptr<PageSnapshot> make(StatusAnswer status, std::vector<AgentAnswer> agents);
 
   RoundHistory history_;
@@ -93,7 +93,7 @@ class PageFeed {
   std::string address_;
   StripSampler sampler_;
   std::uint64_t dimension_, rounds_ = 0, votes_ = 0, updates_ = 0;
-  std::uint64_t made_ = 0;
+  std::uint64_t planned_rounds_ = 0, made_ = 0;
   std::function<void()> wake_;
 
   std::atomic<bool> wanted_ = false;

@@ -5,11 +5,14 @@
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
+#include <sstream>
 
+#include "coordinator/control/board_state.hpp"
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/fields.hpp"
 #include "coordinator/control/json_fields.hpp"
 #include "coordinator/page/run_archive.hpp"
+#include "coordinator/runs/find_model.hpp"
 
 namespace signet {
 
@@ -36,6 +39,7 @@ Json column(const Rows& rows, Cell&& cell) {
 Json json_of(const std::vector<HistoryPoint>& points) {
   using P = HistoryPoint;
   return {{"round", column(points, [](const P& p) { return p.first; })},
+          {"last", column(points, [](const P& p) { return p.last; })},
           {"count", column(points, [](const P& p) { return p.count; })},
           {"loss", column(points, [](const P& p) { return figure(p.train_loss); })},
           {"rate", column(points, [](const P& p) { return figure(p.rate); })},
@@ -55,28 +59,20 @@ std::optional<double> agreement(const AgentAnswer& agent) {
   return agent.mismatch ? std::optional(1 - *agent.mismatch) : std::nullopt;
 }
 
-std::optional<double> mean_agreement(const std::vector<AgentAnswer>& agents) {
-  double sum = 0;
-  int known = 0;
-  for (const AgentAnswer& agent : agents) {
-    const auto one = agreement(agent);
-    if (!one || agent.state != AgentState::Voting) continue;
-    sum += *one;
-    ++known;
-  }
-  return known > 0 ? std::optional(sum / known) : std::nullopt;
-}
-
-Json json_of(const std::vector<AgentAnswer>& agents) {
+Json json_of(const std::vector<AgentAnswer>& agents, const StatusAnswer& status) {
   using A = AgentAnswer;
   return {{"name", column(agents, [](const A& a) { return a.name; })},
-          {"state", column(agents, [](const A& a) { return a.shown_state(); })},
+          {"state", column(agents, [&](const A& a) { return condition_in_run(a, status).text; })},
+          {"mood",
+           column(agents, [&](const A& a) { return to_string(condition_in_run(a, status).mood); })},
+          {"votes", column(agents, [](const A& a) { return a.votes; })},
           {"agreement", column(agents, [](const A& a) { return figure(agreement(a)); })},
           {"accuracy", column(agents, [](const A& a) { return figure(a.holdout.accuracy); })},
           {"loss", column(agents, [](const A& a) { return figure(a.holdout.loss); })},
           {"mean_error", column(agents, [](const A& a) { return figure(a.holdout.mean_error); })},
           {"held_out", column(agents, [](const A& a) { return a.holdout_samples; })},
-          {"failed", column(agents, [](const A& a) { return a.failed ? 1 : 0; })},
+          {"loses_to_trivial",
+           column(agents, [](const A& a) { return a.findings.loses_to_trivial ? 1 : 0; })},
           {"remark", column(agents, [](const A& a) { return a.remark; })}};
 }
 
@@ -121,6 +117,9 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
   each_status_field(s.status, FieldWriter{status});
   return print_json(
       {{"status", std::move(status)},
+       {"snapshot", s.is_final ? Json(nullptr) : Json(s.number)},
+       {"planned_rounds", s.planned_rounds},
+       {"problems", to_json_value(problems_in_run(s.status, s.agents))},
        {"good", is_good_run(s.status)},
        {"download", download ? download->path : std::string()},
        {"model_use", to_string(s.status.model_use)},
@@ -136,16 +135,25 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
        {"float32_up", s.float32_bytes_up},
        {"float32_down", s.float32_bytes_down},
        {"disk", disk_of(s)},
-       {"agreement", figure(mean_agreement(s.agents))},
-       {"boards", json_of(s.agents)},
+       {"boards", json_of(s.agents, s.status)},
        {"rounds", json_of(s.points)},
        {"newest", json_of(s.newest)},
        {"evaluations", json_of(s.evaluations)}});
 }
 
-std::string page_runs_json(const PageSnapshot& s, std::string_view id) {
-  if (s.runs == nullptr) return runs_json({}, false);
-  return runs_json(select_runs(*s.runs, id, s.status, s.agents), !id.empty());
+std::string page_runs_json(const PageSnapshot& s, std::string_view ids) {
+  if (s.runs == nullptr) return runs_json({}, !ids.empty());
+  if (ids.empty()) return runs_json(select_runs(*s.runs, "", s.status, s.agents), false);
+  std::vector<RunResult> chosen;
+  std::istringstream list{std::string(ids)};
+  for (std::string id; std::getline(list, id, '/');) {
+    if (id.empty() || std::ranges::count(chosen, id, &RunResult::id) > 0) continue;
+    for (RunResult& run : select_runs(*s.runs, id, s.status, s.agents)) {
+      run.model = find_model(run.state_file, run.model, run.run);  // It may have been deleted.
+      chosen.push_back(std::move(run));
+    }
+  }
+  return runs_json(chosen, true);
 }
 
 std::optional<std::string> board_json(const PageSnapshot& snapshot, std::string_view name) {

@@ -17,17 +17,18 @@ struct PageContext {
 };
 
 /// The run, an overview of its boards, and the figures of its rounds: an object with the keys
-///   status (of signet status --json), learning {state, text}, seconds_left, dimension, float32_up,
-///   float32_down, agreement, has_keys, address, runs (their number), boards {name, state,
-///   agreement, accuracy, loss, held_out, failed, remark}, rounds and newest {round, count, loss,
-///   rate, margin, voters, abstained, refused, elapsed_s}, evaluations {round, accuracy, loss},
-///   good (see is_good_run()), download (the path of model_download(), or ""), and those of
-///   `context`
+///   status (of signet status --json), snapshot (its number; null if it is final), planned_rounds,
+///   problems (see problems_in_run()), learning {state, text}, seconds_left, dimension, float32_up,
+///   float32_down, has_keys, address, runs (their number), boards {name, state and mood (see
+///   condition_in_run()), votes, agreement, accuracy, loss, mean_error, held_out, loses_to_trivial,
+///   remark}, rounds and newest {round, last, count, loss, rate, margin, voters, abstained,
+///   refused, elapsed_s}, evaluations {round, accuracy, loss}, good (see is_good_run()), download
+///   (the path of model_download(), or ""), and those of `context`
 /// Boards, rounds and evaluations are columns: arrays of equal length.
 std::string run_json(const PageSnapshot& snapshot, const PageContext& context = {});
 
-/// As `signet runs --json`: all runs, or the one with this `id` and its details.
-std::string page_runs_json(const PageSnapshot& snapshot, std::string_view id);
+/// As `signet runs --json`: all runs, or those with these `ids`, separated by "/", in detail.
+std::string page_runs_json(const PageSnapshot& snapshot, std::string_view ids);
 
 /// One board: {"agent": {keys of signet agents --json}, "strip": {"every_s", "rounds", "votes",
 /// "abstentions", "late"}}. The strip has the number of answers in each interval, or is null.

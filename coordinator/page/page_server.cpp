@@ -134,7 +134,7 @@ void with_full_stack(mg_connection* connection, std::function<void()> answer) {
 std::optional<std::string> field(const mg_connection* connection, const char* name) {
   const mg_request_info& request = *mg_get_request_info(connection);
   if (request.query_string == nullptr) return std::nullopt;
-  std::array<char, 512> value{};
+  std::vector<char> value(std::strlen(request.query_string) + 1);
   const int length = mg_get_var(request.query_string, std::strlen(request.query_string), name,
                                 value.data(), value.size());
   if (length < 0) return std::nullopt;

@@ -16,7 +16,9 @@ namespace signet {
 /// All data of the page and its metrics at one time. Immutable, so that all threads may read it.
 struct PageSnapshot {
   std::uint64_t number = 0;  ///< increasing number
+  bool is_final = false;     ///< no newer one follows while the run is open
   StatusAnswer status;
+  std::uint64_t planned_rounds = 0;       ///< status.rounds before an early end has lowered it
   std::vector<AgentAnswer> agents;        ///< sorted by name
   SharedRuns runs;                        ///< null: not known
   std::vector<BoardModelsAnswer> models;  ///< all boards, also those that are away

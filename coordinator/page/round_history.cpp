@@ -32,9 +32,9 @@ HistoryPoint joined(const HistoryPoint& a, const HistoryPoint& b) {
 }  // namespace
 
 void RoundHistory::add(const RoundFigures& f) {
-  const HistoryPoint one{f.round.value,    1,           f.rate,
-                         f.train_loss,     f.margin,    f.elapsed_s,
-                         double(f.voters), f.abstained, f.refused};
+  const HistoryPoint one{
+      f.round.value,    1,           f.rate,    f.train_loss, f.margin, f.elapsed_s,
+      double(f.voters), f.abstained, f.refused, f.round.value};
   if (newest_.size() < kNewestMax) {
     newest_.push_back(one);
   } else {

@@ -26,6 +26,7 @@ struct HistoryPoint {
   double elapsed_s = 0;               ///< at the end of the last round
   double voters = 0;
   std::uint64_t abstained = 0, refused = 0;  ///< sums
+  std::uint64_t last = 0;  ///< last round; a long run lacks some of those before it
 };
 
 /// Stores all rounds of a run in limited memory. Each point covers a span of round numbers of the

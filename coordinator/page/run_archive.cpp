@@ -119,7 +119,10 @@ Result<SharedPageSnapshot> RunArchive::read(const SharedPageSnapshot& now, const
     cached = cache_.emplace(cache_.end(), version, *std::move(run));
   }
   auto run = std::make_shared<PageSnapshot>(*cached->second);
+  run->number = now->number;
+  run->is_final = now->is_final;
   run->runs = now->runs;
+  run->status.jobs = now->status.jobs;
   run->status.serving = now->status.serving;
   return SharedPageSnapshot(std::move(run));
 }

@@ -146,6 +146,22 @@ TEST_CASE("silence, loss and leaving are three things", "[coordinator][control]"
   CHECK(agent_of(fixture, "cid").state != AgentState::Lost);
 }
 
+TEST_CASE("an agent whose connection is closed is lost at once", "[coordinator][control]") {
+  RoundFixture fixture = voting_fixture();
+  fixture.vote("ada");
+  fixture.vote("bob");
+  fixture.step(PeerGone{RoundFixture::peer_of("cid")});
+  live(fixture, seconds(8), {"ada", "bob"});
+  CHECK(agent_of(fixture, "cid").state == AgentState::Lost);
+  CHECK(agent_of(fixture, "cid").remark == "lost 8 s ago");
+  live(fixture, seconds(32), {"ada", "bob"});
+  CHECK(answer_status(fixture.machine(), {}, fixture.now).silent_boards ==
+        std::vector<std::string>{"cid"});
+  fixture.join("cid");
+  CHECK(agent_of(fixture, "cid").state != AgentState::Lost);
+  CHECK(answer_status(fixture.machine(), {}, fixture.now).silent_boards.empty());
+}
+
 TEST_CASE("agents from before a restart are lost until they return", "[coordinator][control]") {
   RoundFixture fixture(test::round_job(), test::restarted_state(5, {"ada", "bob"}));
   const AgentAnswer ada = agent_of(fixture, "ada");

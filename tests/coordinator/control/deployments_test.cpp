@@ -486,6 +486,44 @@ TEST_CASE("a rollback follows from the models in use", "[deployments]") {
   }
 }
 
+TEST_CASE("after a restart, no board is blamed until it has had the time to return",
+          "[deployments]") {
+  GoodFleet fleet;
+  fleet.connections = {};
+  for (const char* board : {"a", "b", "c"}) fleet.connections.expect(fleet.now, board);
+  fleet.greet("a", "a");
+  CHECK(fleet.health().text.ends_with("(run 1); reconnecting: 'b', 'c'"));
+  CHECK(fleet.health().missing == Names{"b", "c"});
+  CHECK(fleet.remedies().empty());
+  fleet.greet("b", "b");
+  fleet.now += Connection::kReturnTime;
+  CHECK(fleet.remedies() == Names{"signet forget c"});
+}
+
+TEST_CASE("a board that the run has lost is missing, although its connection is open",
+          "[deployments]") {
+  const GoodFleet fleet;
+  StatusAnswer status;
+  status.silent_boards = {"b"};
+  const JobHealth health =
+      job_health({fleet, fleet.connections, fleet.runs, status, {}, 100}).at(0);
+  CHECK(health.missing == Names{"b"});
+  CHECK_FALSE(health.healthy);
+}
+
+TEST_CASE("a job's health has what a deployment of its withheld run would give up",
+          "[deployments]") {
+  GoodFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b"});
+  run.run.classes.recalls.pop_back();
+  CHECK_FALSE(fleet.night(run).empty());
+  CHECK(fleet.health().last_run == "2");
+  CHECK(fleet.health().losses == "'c' and the class 'clog'");
+  CHECK(fleet.night(GoodFleet::run_of({"a", "b", "c"})).empty());
+  CHECK(fleet.health().last_run == "3");
+  CHECK(fleet.health().losses.empty());
+}
+
 TEST_CASE("the wait of a first run needs attention after a minute", "[deployments]") {
   const std::vector<RunResult> runs{
       {.id = "1", .job = "room", .state = RunStatus::Waiting, .time = 500}};

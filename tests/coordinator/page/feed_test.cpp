@@ -84,6 +84,16 @@ TEST_CASE("a snapshot contains the run, its boards and the saved bytes", "[coord
   CHECK(run["float32_down"] == 3 * 3 * 70 * 4);
 }
 
+TEST_CASE("the planned rounds stay when a run is going to end early", "[coordinator][page]") {
+  PageScene scene;
+  RoundReport report;
+  report.round = RoundId{3};
+  report.rounds = 1'000'000'000;
+  scene.feed.add(report);
+  CHECK(scene.snapshot()->planned_rounds == report.rounds);
+  CHECK(scene.snapshot()->status.rounds < report.rounds);
+}
+
 TEST_CASE("a board has a view of its own, and a name that no board has does not",
           "[coordinator][page]") {
   PageScene scene;

@@ -65,6 +65,24 @@ TEST_CASE("after a good run, the fleet has exactly the problems of the jobs",
   CHECK(each(fleet_of(snapshot)["boards"], "name") == json({"b", "a", "forgotten"}));
 }
 
+TEST_CASE("a board that is away has the state and the remedy of its job's health",
+          "[coordinator][page]") {
+  PageSnapshot snapshot;
+  for (const char* name : {"a", "b", "c"}) snapshot.models.push_back(board_with_model(name));
+  snapshot.models[1].connected = snapshot.models[2].connected = false;
+  snapshot.status.jobs = {{.name = "room", .good_run = "1"}};
+  snapshot.status.jobs[0].problems = {{Problem::Absent, "", {"b"}, true, "Check it."},
+                                      {Problem::Reconnecting, "", {"c"}, false}};
+  const auto board = [&](const char* name) {
+    return fleet_of(snapshot, {.name = name})["boards"][0];
+  };
+  CHECK(board("a")["states"] == json::parse(R"([{"text": "connected", "mood": "good"}])"));
+  CHECK(board("a")["remedies"].empty());
+  CHECK(board("b")["states"] == json::parse(R"([{"text": "not connected", "mood": "wait"}])"));
+  CHECK(each(board("b")["remedies"], "remedy") == json::array({"Check it."}));
+  CHECK(board("c")["states"] == json::parse(R"([{"text": "reconnecting", "mood": "off"}])"));
+}
+
 TEST_CASE("the list of a job has only its own boards and problems", "[coordinator][page]") {
   PageSnapshot snapshot;
   for (const char* name : {"a", "b", "lacking", "new", "other"})
