@@ -44,13 +44,23 @@ const rounds = async (page) => Number((await text(page, "#progress-text")).split
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth);
 const card = (job) => `.job:has(h2:text-is("${job}"))`;
 const row = (job, board) => `${card(job)} tbody tr:has(a:text-is("${board}"))`;
+/** The texts that are drawn in a shade of green. */
+const greenTexts = (page) => page.locator("body *:visible").evaluateAll((all) => all.filter((one) => {
+  const [red, green, blue] = getComputedStyle(one).color.match(/\d+/g).map(Number);
+  return green > Math.max(red, blue) + 20;
+}).map((one) => one.textContent));
+const linesOf = (locator) => locator.evaluate((one) => {
+  const range = document.createRange();
+  range.selectNodeContents(one);
+  return range.getClientRects().length;
+});
 const go = (pages, name) => Promise.all(Object.values(pages).map((page) => page.locator("nav").getByRole("link", { name }).click()));
 
 async function picture(page, name) {
   if (pictures) await page.screenshot({ path: join(pictures, `${name}.png`), fullPage: true });
 }
 
-test("a phone sees rounds arrive, a silent board, and a coordinator that comes back", async () => {
+test("a phone sees rounds arrive, a lost board, and a coordinator that comes back", async () => {
   const fleet = new Fleet(3);
   try {
     await fleet.startCoordinator();
@@ -79,15 +89,16 @@ test("a phone sees rounds arrive, a silent board, and a coordinator that comes b
 
     await page.locator("#boards").getByRole("link", { name: /board-1/ }).click();
     await page.waitForSelector("#board-view:not([hidden])");
-    await soon("the board's view", async () => /is voting/.test(await text(page, "#board-state")));
+    await soon("the board's view", async () => /voting/.test(await text(page, "#board-state")));
     await soon("the board's facts", async () => /300 samples/.test(await text(page, "#board-facts")));
     assert.ok(await fits(page), "a board's view is wider than a phone");
     await picture(page, "board");
     await go({ page }, "Current run");
 
     await fleet.stop(boards[1], "SIGKILL");
-    await soon("a silent board", async () => /1 is silent/.test(await text(page, "#taking-part")));
+    await soon("a lost board", async () => /not connected: 1/.test(await text(page, "#taking-part")));
     assert.match(await text(page, "#boards tbody tr:first-child"), /board-1/);
+    assert.match(await text(page, "#attention"), /Check the power and network of 'board-1'/);
 
     await fleet.stop(fleet.coordinator, "SIGKILL");
     await soon("a message", () => page.locator("#trouble").isVisible());
@@ -120,7 +131,7 @@ test("a laptop shows a run, and the keyboard reads its charts", async () => {
     const chart = page.locator(".chart:visible svg").nth(1);
     await chart.focus();
     await page.keyboard.press("Home");
-    assert.match(await page.locator(".chart:visible output").nth(1).innerText(), /^round \d+: /);
+    assert.match(await page.locator(".chart:visible output").nth(1).innerText(), /^(round |mean of rounds 1–)\d+: /);
     await chart.blur();
     await picture(page, "laptop");
     assert.deepEqual(page.errors, []);
@@ -147,7 +158,7 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const page = pages.phone;
     await shows(pages, "idle", "#join", new RegExp(`signet-agent serve .*127.0.0.1:${fleet.port}`));
-    assert.match(await text(page, "#next"), /^signet start/m);
+    assert.match(await text(page, "#next"), /Add a board[^]*^signet-agent serve[^]*^signet init .* > job\.toml$[^]*^signet start job\.toml$/m);
     const logs = { attic: { seed: 1 }, cellar: { seed: 2, colder: 5 }, kitchen: { seed: 3 }, shed: { seed: 4, co2: "<b>ppm</b>" } };
     for (const [name, log] of Object.entries(logs)) fleet.write(`${name}.csv`, roomLog(log));
     const startAgent = (name) => fleet.startAgent(name, "--data", `${name}.csv`);
@@ -158,7 +169,7 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
     await fleet.signet("start", "room.toml");
     await shows(pages, "first-run", card("room"), /Run 1: waiting for boards/);
     await go(pages, "Current run");
-    await soon("a failed board", async () => /shed\s+✕ has declined the job/.test(await text(page, "#boards tbody tr:first-child")));
+    await soon("a failed board", async () => /shed\s+✕\sdeclined/.test(await text(page, "#boards tbody tr:first-child")));
     await shows(pages, "waiting", "#waiting", /Waiting for 1 more board/);
     startAgent("cellar");
     await soon("rounds", async () => (await fleet.run()).status.round > 600);
@@ -191,12 +202,11 @@ test("a coordinator that serves shows how to begin, the weak board, the result a
       await one.getByRole("checkbox", { name: /^1: room/ }).check();
       await one.getByRole("checkbox", { name: /^2: room/ }).check();
     }
-    await shows(pages, "compared", "#comparison", /cellar(\s+accuracy \d+\.\d %){2}[^]*data\.distribution\s+"equal"\s+"auto"/);
-    assert.doesNotMatch(await text(page, "#comparison"), /training\.local_/);
+    await shows(pages, "compared", "#comparison", /data\.distribution\s+"equal"\s+"auto"[^]*cellar(\s+accuracy \d+\.\d %){2}/);
     assert.ok(await page.locator("#comparison").evaluate((box) => box.scrollWidth <= box.clientWidth), "two runs do not fit a phone");
 
     await fleet.stop(fleet.coordinator, "SIGKILL");
-    await shows(pages, "away", "#last-update", /^Last update: \d\d:\d\d:\d\d$/);
+    await shows(pages, "away", "#last-update", /^Last update: .*20\d\d.* \d+:\d\d:\d\d/);
     await fleet.startCoordinator(["serve", "--encryption", "on"]);
     await go(pages, "Fleet");
     await page.getByText("Add a board").click();
@@ -252,7 +262,7 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await train("room", "co2", "50");
     await shows(pages, "useless", "#waiting", /No useful model[^]*The boards keep their models/);
     assert.equal(await page.locator("#state.good, #waiting .good, #quality .good").count(), 0);
-    assert.match(await text(page, "#model"), /To offer it anyway: signet deploy 2$/m);
+    assert.match(await text(page, "#attention"), /^This model was not offered[^]*trivial answer[^]*Give the boards more data/);
 
     await go(pages, "Fleet");
     await shows(pages, "useless-job", "#state", /^1 job needs attention$/);
@@ -265,7 +275,7 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await page.locator(`${card("room")} summary`).click();
     assert.match(await text(page, card("room")), /cellar: Declined run 2: /);
     await page.locator(card("room")).getByRole("link", { name: "cellar" }).click();
-    await shows({ phone: page }, "declined-board", "#board-models", /signet \d[^]*signet deploy 2 cellar --force/);
+    await shows({ phone: page }, "declined-board", "#board-models", /signet \d[^]*Declined run 2: /);
     await go({ page }, "Fleet");
     await services[2].stop();
     await train("heat", "temperature");
@@ -369,6 +379,7 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     const init = async (job, ...words) => fleet.write(`${job}.toml`, await fleet.signet("init", ...words, "--name", job, "--agents", "4"));
     await init("load", "ash-load.csv", "--forecast", "kw", "--ahead", "1h..6h");
     await init("room", "ash.csv", "--label", "state");
+    fleet.goBack(3);
     await fleet.startCoordinator(["serve"]);
     const agents = names.map((name) => {
       fleet.write(`${name}.toml`, `data.paths = { load = "${fleet.folder}/${name}-load.csv" }\n`);
@@ -376,6 +387,7 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     });
     for (let night = 0; night < 4; night++) {
       grow(night);
+      fleet.goBack(3 - night);
       for (const job of ["load", "room"]) await fleet.signet("start", `${job}.toml`, "--wait", "--rounds", "200");
     }
     const pages = { phone: await open(fleet.address, { ...phone, viewport: { width: 390, height: 740 } }), laptop: await open(fleet.address, { viewport: { width: 1280, height: 860 } }) };
@@ -387,6 +399,8 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     for (const [job, measure] of [["load", "mean_error"], ["room", "accuracy"]]) {
       const own = runs.filter((run) => run.job === job);
       assert.equal(await page.locator(`${card(job)} circle`).count(), 4);
+      const [first, last] = (await page.locator(`${card(job)} svg text`).allTextContents()).slice(-2);
+      assert.notEqual(first, last, "the nights have one date");
       assert.equal((await page.locator(`${card(job)} .trivial`).getAttribute("d")).split("L").length, 4);
       assert.equal(await text(page, `${card(job)} .verdict`), `Run ${own[3].id} is better than the trivial answer.`);
       assert.deepEqual(await page.locator(`${card(job)} th`).allInnerTexts(), ["board", "model", measure.replace("_", " "), "state", ...names]);
@@ -408,6 +422,8 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     assert.match(await text(page, "#quality .facts"), /Worst board\s+\w+: .*\(shared model\)/);
     assert.equal(await text(page, "#charts-heading"), "Training curves (shared model)");
     assert.match(await text(page, "#agreement"), /^Results are those of the shared model, before the boards adapt it\./);
+    await page.goto(`${fleet.address}/#runs/5/7`);
+    await shows({ laptop: page }, "adapted-compared", "#comparison", /Result(\s+mean error [^\t]*, adapted){2}[^]*ash(\s+mean error [\d.]+ kw shared, [\d.]+ kw adapted){2}/);
     await go({ page }, "Fleet");
 
     // Short runs on made-up data do not give these figures reliably.
@@ -459,6 +475,153 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     await shows(pages, "jobs-problem", card("load"), /cedar\s+run \d[^\n]*unfit data\s+ash\s+run 9/);
     assert.match(await text(page, row("room", "cedar")), /\tconnected$/);
     assert.equal(await page.locator(`${card("room")} :is(.bad, .wait)`).count(), 0);
+    for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+/** Compares the view of a finished run with the answers of the commands. It must be the coordinator's last run. */
+async function compareWithCommands(fleet, pages, state) {
+  const status = await fleet.json("status");
+  const [listed] = (await fleet.json("runs", status.id)).runs;
+  for (const page of Object.values(pages)) await page.goto(`${fleet.address}/#run/${status.id}`);
+  await shows(pages, state, "#run-view", new RegExp(`${status.round.toLocaleString("en")} of ${status.rounds.toLocaleString("en")} rounds[^]*took part`));
+  for (const page of Object.values(pages)) {
+    assert.equal(await text(page, "h1"), `Run ${listed.id}: ${listed.job}`);
+    assert.equal(await text(page, "#state"), listed.good ? "finished" : "withheld");
+    assert.ok((await text(page, "#waiting")).includes(`Voting rule: ${status.rule}`));
+    for (const [title, value, digits] of [["Learning rate", status.rate, 3], ["Training loss", status.train_loss, 4]]) {
+      const [, shown] = /^last round: (.*)$/.exec(await text(page, `.chart:has(h3:text-is("${title}")) output`));
+      assert.equal(Number(shown), Number(value.toPrecision(digits)), title);
+    }
+    const alarms = Math.round((listed.false_alarms_in_1000 * listed.normal_samples) / 1000);
+    assert.equal(await text(page, "#quality .word"), `False alarms: ${alarms} of ${listed.normal_samples.toLocaleString("en")} normal samples`);
+    assert.ok(listed.boards.filter(({ votes }) => votes > status.round / 2).length >= 2);
+    for (const { name, votes, mismatch } of listed.boards.filter((board) => board.votes !== null)) {
+      const cell = await text(page, `#boards tr:has(.name:text-is("${name}")) td:last-child`);
+      const [, shownVotes, agree] = /^([\d,]+)\s+(\d+) % agree$/.exec(cell);
+      assert.equal(shownVotes, votes.toLocaleString("en"));
+      assert.ok(Math.abs(agree - 100 * (1 - mismatch)) < 0.51, cell);
+    }
+  }
+  return [status, listed];
+}
+
+test("the page says what the commands say of a finished, a rotated and a withheld run, and knows when it is out of date", async () => {
+  const fleet = new Fleet();
+  const names = ["east", "workshop", "west"];
+  try {
+    execFileSync("python3", [fileURLToPath(new URL("../../examples/pumps/make_data.py", import.meta.url))], { cwd: fleet.folder });
+    const job = await fleet.signet("init", "logs", "--boards", "--faults", "--name", "pumps-of-the-plant");
+    fleet.write("job.toml", `round.wait_s = 2\n${job}`);
+    fleet.write("rotated.toml", `vote.feedback = "rotated"\n${fleet.log("job.toml")}`);
+    await fleet.startCoordinator(["serve"]);
+    const agents = names.map((name) => {
+      for (const kind of ["csv", "labels"]) fleet.write(`${name}.${kind}`, fleet.log(`logs/${name === "workshop" ? "north" : name}.${kind}`));
+      return fleet.serveAgent(name);
+    });
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    const page = pages.phone;
+    await fleet.signet("start", "job.toml", "--wait", "--rounds", "1200");
+    await compareWithCommands(fleet, pages, "same-finished");
+    assert.ok(!(await page.locator("#attention").isVisible()));
+    assert.equal(await linesOf(page.locator("#boards").getByText("workshop")), 1);
+    const chart = page.locator('.chart:has(h3:text-is("Training loss"))');
+    await chart.locator("svg").tap();
+    assert.match(await chart.locator("output").innerText(), /^mean of rounds \d+–\d+: \d/);
+    await picture(page, "tapped");
+
+    await fleet.signet("start", "rotated.toml", "--wait", "--rounds", "300");
+    const [rotated] = await compareWithCommands(fleet, pages, "same-rotated");
+    assert.equal(rotated.rule, "rotated votes");
+
+    // A board is killed during a run. It alone has the class "bearing".
+    await fleet.signet("start", "job.toml", "--rounds", "1000000");
+    await soon("rounds", async () => (await fleet.run()).status.state === "collecting" && (await fleet.run()).status.round > 10);
+    await fleet.stop(agents[2], "SIGKILL");
+    await go(pages, "Current run");
+    await shows(pages, "same-killed", "#boards", /west\s+▲\snot connected/);
+    assert.doesNotMatch(await text(page, "#run-view"), /is connected|too slow/);
+    assert.equal((await fleet.json("agents")).agents.find(({ name }) => name === "west").state, "lost");
+    const missing = (await fleet.json("status")).jobs[0].problems.find(({ problem }) => problem === "absent");
+    const remedy = `${missing.remedy}: ${missing.command}`;
+    assert.ok((await text(page, "#attention")).includes(remedy));
+    await page.locator("#boards").getByRole("link", { name: "west" }).click();
+    await shows({ phone: page }, "same-killed-board", "#state", /^not connected$/);
+    assert.ok((await text(page, "#board-models")).includes(remedy));
+    await go(pages, "Fleet");
+    await shows(pages, "same-killed-fleet", row("pumps-of-the-plant", "west"), /not connected$/);
+    assert.ok((await text(page, "#jobs")).includes(remedy));
+    await fleet.signet("stop");
+
+    await assert.rejects(fleet.signet("start", "job.toml", "--wait", "--rounds", "600"));
+    const [{ jobs: [health] }, withheld] = await compareWithCommands(fleet, pages, "same-withheld");
+    assert.match(withheld.withheld, /'west'.*'bearing'/);
+    assert.equal((await text(page, "#attention .reason")).toLowerCase(), `${withheld.withheld}.`);
+    assert.equal(health.losses, "'west' and the class 'bearing'");
+    assert.equal(await text(page, "#attention .losses"), `Deploying it would give up ${health.losses}.`);
+    assert.ok((await text(page, "#attention")).includes(remedy));
+    assert.ok((await page.locator("#attention").boundingBox()).y < (await page.locator("#waiting").boundingBox()).y);
+    assert.doesNotMatch(await text(page, "#run-view"), /signet deploy|finds each fault/);
+    assert.deepEqual(await greenTexts(page), []);
+
+    // The comparison outlasts a reload, and the runs outlast a restart.
+    await go(pages, "All runs");
+    for (const one of Object.values(pages)) for (const id of [1, 2, 4]) await one.locator(`#run-list input[value="${id}"]`).click();
+    assert.equal(await linesOf(page.locator("#run-list .name").first()), 1);
+    await page.getByRole("button", { name: "Compare 3 runs" }).tap();
+    assert.ok((await page.locator("#comparison").boundingBox()).y < phone.viewport.height / 2, "the comparison is not in view");
+    rmSync(join(fleet.folder, "runs/1/pumps-of-the-plant.safetensors"));
+    await page.reload();
+    await shows(pages, "same-compared", "#comparison", /Model\s+–\s+download\s+download/);
+    const { runs, differing_keys: keys } = await fleet.json("runs", "1", "2", "4");
+    const cells = (await page.locator("#comparison tbody tr").evaluateAll((rows) => rows.map((one) => [...one.children].map((cell) => cell.textContent))));
+    const section = (title, next) => cells.slice(cells.findIndex(([label]) => label === title) + 1, next && cells.findIndex(([label]) => label === next));
+    assert.deepEqual(section("Keys that differ", "By board"), keys.map(({ key, values }) => [key, ...values.map((value) => value ?? "–")]));
+    assert.deepEqual(keys.find(({ key }) => key === "vote.feedback").values, [null, '"rotated"', null]);
+    assert.deepEqual(section("Votes")[0].map((cell) => cell.split(" ")[0]), ["east", ...runs.map(({ boards }) => boards[0].votes.toLocaleString("en"))]);
+    assert.ok(cells.some((one) => one[3] === withheld.withheld));
+    assert.ok(await page.locator("#comparison").evaluate((box) => box.scrollWidth <= box.clientWidth), "three runs do not fit a phone");
+
+    agents[2] = fleet.serveAgent("west");
+    await fleet.signet("start", "job.toml", "--wait", "--rounds", "600");
+    await go(pages, "Fleet");
+    await shows(pages, "same-healthy", "#state.good", /^No problems/);
+    const before = await fleet.json("runs", "5");
+    await fleet.stop(fleet.coordinator);
+    await shows(pages, "same-outdated", "#state", /^Out of date$/);
+    for (const one of Object.values(pages)) {
+      assert.equal(await one.title(), "Out of date – Your fleet – Signet");
+      assert.deepEqual(await greenTexts(one), []);
+      assert.doesNotMatch(await text(one, "body"), /No problems|is healthy|of 3 boards connected/);
+    }
+    assert.deepEqual(await fleet.json("runs", "5"), before);
+    await go(pages, "Last run");
+    await shows(pages, "same-outdated-run", "#boards", new RegExp(`east.*\\t${before.runs[0].boards[0].votes}\\s`));
+    assert.deepEqual(await greenTexts(page), []);
+    assert.equal(await page.locator("a[download]:visible").count(), 0);
+    await page.locator("#votes-section").scrollIntoViewIfNeeded();
+    const notice = await page.locator("#notice").boundingBox();
+    assert.ok(notice.y >= 0 && notice.y < 50 && (await page.evaluate(() => window.scrollY)) > 500, "the notice has scrolled away");
+
+    // The boards are held up, so that the page sees the moment before they return.
+    for (const agent of agents) agent.kill("SIGSTOP");
+    await go(pages, "Fleet");
+    await fleet.startCoordinator(["serve"]);
+    await shows({ phone: page }, "same-restarted", "#state", /^Boards are reconnecting$/);
+    assert.doesNotMatch(await text(page, "#jobs"), /Check the power|not connected/);
+    for (const agent of agents) agent.kill("SIGCONT");
+    await shows(pages, "same-healthy", "#state.good", /^No problems/);
+    await compareWithCommands(fleet, pages, "same-finished-again");
+
+    // The web server of a coordinator that hangs repeats its last snapshot.
+    await rewrite(page, "run?*", (json) => (json.snapshot = 1));
+    await shows({ phone: page }, "same-hangs", "#notice", /sends no new figures/);
+    await page.unrouteAll({ behavior: "wait" });
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
   } catch (error) {
     console.error(fleet.log());
@@ -624,11 +787,12 @@ test("the page keeps the result of a run whose coordinator has ended", async () 
     for (const index of [0, 1]) fleet.startBoard(index);
     await watcher.goto(`${fleet.address}/#board/board-0`);
     await fleet.coordinator.ended;
-    await shows(pages, "ended", "#last-update", /the coordinator has exited/);
+    await shows(pages, "ended", "#notice", /the coordinator has exited/);
     assert.match(await text(pages.phone, "#model"), /blobs\.safetensors/);
-    assert.match(await text(pages.phone, "#taking-part"), /2 have taken part/);
-    assert.equal(await pages.phone.locator("#trouble:visible, .bad:visible").count(), 0);
-    await shows({ phone: watcher }, "ended-board", "#board-state", /has taken part/);
+    assert.match(await text(pages.phone, "#taking-part"), /took part: 2/);
+    assert.equal(await pages.phone.locator("a[download]:visible, .bad:visible").count(), 0);
+    assert.equal(await pages.phone.title(), "Coordinator has exited – blobs – Signet");
+    await shows({ phone: watcher }, "ended-board", "#board-state", /took part/);
   } finally {
     await fleet.end();
   }
@@ -679,7 +843,7 @@ test("a thousand boards and a million rounds are quick to load and to search", a
     await soon("the job's boards", async () => (await rows.count()) === 12);
     assert.deepEqual((await rows.locator(".name").allInnerTexts()).slice(0, 3), ["board-1900", "board-1800", "board-1000"]);
     assert.equal(await text(page, "#state"), "2 of 1,000 boards need attention");
-    assert.match(await rows.nth(1).innerText(), /mean error 12\.5\s+31 \/ 20\s+loses to the trivial answer/);
+    assert.match(await rows.nth(1).innerText(), /mean error 12\.5\s+31 \/ 20\s+worse than the trivial answer/);
     await page.locator(`${card("room")} summary`).click();
     assert.match(await text(page, `${card("room")} details`), /board-1900: Could not take run 1: <b>the board's disk is full<\/b>/);
     await picture(page, "many");

@@ -1,7 +1,7 @@
 // A fleet on this machine, in a folder of its own: a coordinator and its boards.
 import { execFile, spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync, openSync, closeSync, mkdirSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync, openSync, closeSync, mkdirSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -122,9 +122,18 @@ export class Fleet {
     writeFileSync(join(this.folder, "job.toml"), job(boards));
   }
 
-  start(program, args, log) {
+  /** Sets the coordinator's date back. The first call must come before it starts. Its deadlines stay real. */
+  goBack(days) {
+    this.write("calendar~", `-${days * 86400}\n`);
+    renameSync(join(this.folder, "calendar~"), join(this.folder, "calendar"));
+    const library = readdirSync("/usr/lib").map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`).find(existsSync);
+    if (library === undefined) throw new Error("this test needs the package libfaketime");
+    this.calendar = { LD_PRELOAD: library, FAKETIME_TIMESTAMP_FILE: join(this.folder, "calendar"), FAKETIME_NO_CACHE: "1", FAKETIME_DONT_FAKE_MONOTONIC: "1", FAKETIME_FORCE_MONOTONIC_FIX: "0" };
+  }
+
+  start(program, args, log, variables = {}) {
     const out = openSync(join(this.folder, log), "a");
-    const child = spawn(program, args, { cwd: this.folder, stdio: ["ignore", out, out] });
+    const child = spawn(program, args, { cwd: this.folder, env: { ...process.env, ...variables }, stdio: ["ignore", out, out] });
     closeSync(out);
     child.ended = new Promise((done) => child.once("exit", done));
     this.children.push(child);
@@ -139,6 +148,7 @@ export class Fleet {
       join(programs, "coordinator", "signet-coordinator"),
       [...words, "--listen", `tcp://127.0.0.1:${this.port}`, "--page", `http://127.0.0.1:${this.pagePort}`, "--progress", "none"],
       "coordinator.log",
+      this.calendar,
     );
     this.starts = (this.starts ?? 0) + 1;
     await soon("the page", () => pages() > this.starts);
@@ -186,6 +196,10 @@ export class Fleet {
     return (await promisify(execFile)(join(programs, "cli", "signet"), words, { cwd: this.folder })).stdout;
   }
 
+  async json(...words) {
+    return JSON.parse(await this.signet(...words, "--json"));
+  }
+
   log(name = "coordinator.log") {
     return readFileSync(join(this.folder, name), "utf8");
   }
@@ -204,6 +218,8 @@ export class Fleet {
     this.ending = true;
     for (const child of this.children) if (child.exitCode === null) child.kill("SIGKILL");
     await Promise.all(this.children.map((child) => child.ended));
+    // libfaketime leaves its shared memory behind if a program is killed.
+    if (this.calendar) for (const name of ["faketime_shm_", "sem.faketime_sem_"]) rmSync(`/dev/shm/${name}${this.coordinator.pid}`, { force: true });
     rmSync(this.folder, { recursive: true });
   }
 }

@@ -2,6 +2,7 @@ import { scoreOf } from "./data.js";
 import { boardAddress, byId, join, link, make, setText, setWord, showFacts, table, tableRow, update } from "./dom.js";
 import { count, figure, measured, number, percent, result, time } from "./words.js";
 const listed = 12;
+const signs = { good: "●", wait: "▲", bad: "✕", off: "–" };
 const list = byId("boards");
 const map = byId("map");
 const more = byId("more");
@@ -12,23 +13,29 @@ let shown = [];
 function stateMood({ state, mood }) {
     return state.mood === "good" ? mood : state.mood;
 }
+function stateText({ state }) {
+    return `${signs[state.mood]}\u00a0${state.text}`;
+}
+function votesCell({ votes, agreement }) {
+    return join("td", "figure", votes.toLocaleString("en"), make("span", "agrees note", agreement === null ? "" : `${percent(agreement)} agree`));
+}
 function boardTable(boards) {
     const measure = shown.map((board) => measured(board, board.targets, board.wrong)).find((score) => score !== null)?.name;
-    const agrees = shown.some(({ agreement }) => agreement !== null);
+    const hasVotes = shown.some(({ votes }) => votes > 0);
     const rows = boards.flatMap((board) => {
         const score = measured(board, board.targets, board.wrong);
-        const cells = [make("td", stateMood(board), `${board.state.sign} ${board.state.text}`)];
+        const cells = [make("td", stateMood(board), stateText(board))];
         if (measure !== undefined)
             cells.push(make("td", board.isPoor ? "figure wait" : "figure", score === null ? "–" : figure(score)));
-        if (agrees)
-            cells.push(make("td", "figure", percent(board.agreement)));
+        if (hasVotes)
+            cells.push(votesCell(board));
         const row = tableRow(hasLinks ? link(boardAddress(board.name), board.name, "name") : make("span", "name", board.name), cells);
         return board.remarks.length === 0 ? [row] : [row, join("tr", "", Object.assign(make("td", "remark", board.remarks.join("; ")), { colSpan: cells.length + 1 }))];
     });
-    return table(["board", "state", ...(measure === undefined ? [] : [measure]), ...(agrees ? ["agrees"] : [])], rows);
+    return table(["board", "state", ...(measure === undefined ? [] : [measure]), ...(hasVotes ? ["votes"] : [])], rows);
 }
 function cell({ name, state, mood }) {
-    return Object.assign(hasLinks ? link(boardAddress(name), "", mood) : make("a", mood), { title: `${name} ${state.text}`, tabIndex: -1 });
+    return Object.assign(hasLinks ? link(boardAddress(name), "", mood) : make("a", mood), { title: `${name}: ${state.text}`, tabIndex: -1 });
 }
 function draw() {
     const wanted = find.value.trim().toLowerCase();
@@ -56,9 +63,9 @@ export function showBoards(boards, isCurrent) {
 }
 export function summary(boards) {
     const counts = new Map();
-    for (const { state: { text, plural } } of boards)
-        counts.set(text, { n: (counts.get(text)?.n ?? 0) + 1, plural });
-    return [...counts].map(([text, { n, plural }]) => `${n.toLocaleString("en")} ${n === 1 ? text : plural}`).join(", ");
+    for (const { state: { text } } of boards)
+        counts.set(text, (counts.get(text) ?? 0) + 1);
+    return [...counts].map(([text, n]) => `${text}: ${n.toLocaleString("en")}`).join(", ");
 }
 function drawStrip(strip) {
     const box = byId("strip");
@@ -77,7 +84,7 @@ function drawStrip(strip) {
     }));
     const rounds = sum(strip.rounds);
     const answers = `${count(sum(strip.votes), "vote")}, ${count(sum(strip.abstentions), "pause")}, ${count(sum(strip.late), "late vote")} in ${count(rounds, "round")}`;
-    setText(text, `${answers}. Each column is ${time(strip.every_s)}; votes are green, pauses yellow and late votes red. Gaps mean no answer.`);
+    setText(text, `Each column is ${time(strip.every_s)}; votes are green, pauses yellow and late votes red. Gaps mean no answer.`);
     box.setAttribute("role", "img");
     box.setAttribute("aria-label", answers);
 }
@@ -87,6 +94,10 @@ function facts(agent, targets, wrong) {
         data.unshift(["Adapted", result(scoreOf(agent, "adapted_"), targets, wrong)]);
     if (agent.holdout_samples > 0)
         data.unshift([agent.adapted_loss === null ? "Result" : "Shared model", `${result(scoreOf(agent, "holdout_"), targets, wrong)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+    if (agent.votes + agent.abstentions + agent.late > 0)
+        data.push(["Answers", `${count(agent.votes, "vote")}, ${count(agent.abstentions, "pause")}, ${count(agent.late, "late vote")}`]);
+    if (agent.mismatch !== null)
+        data.push(["Agreement", `${percent(1 - agent.mismatch, 1)} of its signs in its last rounds matched the result`]);
     if (["idle", "absent"].includes(agent.state))
         return data;
     const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
@@ -95,7 +106,6 @@ function facts(agent, targets, wrong) {
         ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
         ["CPU load", percent(agent.load)],
         ["Response time", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
-        ["Agrees with the majority", percent(agent.mismatch === null ? null : 1 - agent.mismatch, 1)],
         ["Signs that are wrong", agent.wrong_signs === null ? "not known" : `${percent(agent.wrong_signs)} (estimated)`],
         ["Weight of its votes", String(agent.weight)],
         ["Last pause", agent.last_abstention === "" ? "none" : agent.last_abstention],
@@ -106,7 +116,7 @@ function facts(agent, targets, wrong) {
 }
 export function showBoard(run, board, details) {
     setText(byId("board-run"), board === undefined ? "" : run);
-    setWord(byId("board-state"), board === undefined ? "" : stateMood(board), board === undefined ? "" : `${board.state.sign} ${board.state.text}`);
+    setWord(byId("board-state"), board === undefined ? "" : stateMood(board), board === undefined ? "" : stateText(board));
     setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
     drawStrip(details?.strip ?? null);
     const known = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets, board.wrong)]];

@@ -36,7 +36,8 @@ export class Chart {
         new ResizeObserver(() => { this.draw(); }).observe(this.svg);
         this.svg.addEventListener("pointermove", (event) => { this.point(event.clientX); });
         this.svg.addEventListener("pointerdown", (event) => { this.point(event.clientX); });
-        this.svg.addEventListener("pointerleave", () => { this.moveTo(null); });
+        this.svg.addEventListener("pointerleave", ({ pointerType }) => { if (pointerType === "mouse")
+            this.moveTo(null); });
         this.svg.addEventListener("blur", () => { this.moveTo(null); });
         this.svg.addEventListener("keydown", (event) => { this.key(event); });
     }
@@ -93,19 +94,27 @@ export class Chart {
                 shapes.push(shape("circle", { class: "dot", cx: x, cy: atY(y), r: 4 }));
         }
         this.svg.replaceChildren(...shapes);
-        this.say(known);
+        this.say();
     }
     path(values, atX, atY) {
         const move = (y, i) => `${(values[i - 1] ?? null) === null ? "M" : "L"}${atX(this.series.x[i] ?? 0).toFixed(1)} ${atY(y).toFixed(1)}`;
         const path = values.map((y, i) => (y === null ? "" : move(y, i))).join("");
         return path === "" || path.includes("L") ? path : `${path}h8`;
     }
-    say(known) {
-        const value = this.cursor === null ? (known.at(-1) ?? null) : (this.series.y[this.cursor] ?? null);
-        const text = value === null ? "–" : this.format(value);
-        const run = this.series.runs?.at(this.cursor ?? -1);
-        const round = this.cursor === null ? "" : `round ${(this.series.x[this.cursor] ?? 0).toLocaleString("en")}: `;
-        const said = run === undefined ? round + text : `run ${run.id}: ${text}${run.trivial === null ? "" : `, trivial ${this.format(run.trivial)}`}`;
+    readout() {
+        const { x, y, from, last, runs } = this.series;
+        const text = (value) => (value === null ? "–" : this.format(value));
+        if (this.cursor === null && last !== undefined)
+            return `last round: ${text(last)}`;
+        const at = this.cursor ?? y.map((value) => value !== null).lastIndexOf(true);
+        const [value, run, end] = [text(y[at] ?? null), runs?.[at], x[at] ?? 0];
+        if (run !== undefined)
+            return `run ${run.id}: ${value}${run.trivial === null ? "" : `, trivial ${text(run.trivial)}`}`;
+        const start = from?.[at] ?? end;
+        return `${start === end ? "round " : `mean of rounds ${start.toLocaleString("en")}–`}${end.toLocaleString("en")}: ${value}`;
+    }
+    say() {
+        const said = this.readout();
         setText(this.output, said);
         this.svg.setAttribute("aria-label", `${this.title}, ${said}. Arrow keys read other points.`);
     }

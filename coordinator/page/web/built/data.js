@@ -8,30 +8,38 @@ export function leadsWithAdapted(result) {
 export function scoreInUse(result) {
     return leadsWithAdapted(result) ? scoreOf(result, "adapted_") : result;
 }
-export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy, is_of_faults: isOfFaults }) {
-    return board !== "" && !(isOfFaults && accuracy === 1);
+export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy }) {
+    return board !== "" && (accuracy ?? 0) < 1 - 1e-9;
+}
+export function isDone({ state, outcome }) {
+    return [state, outcome].includes("done");
 }
 export function isOver({ state }) {
     return ["ended", "done", "stopped", "failed", "killed", "unreadable"].includes(state);
 }
 export class NoAnswer extends Error {
-    refused;
-    constructor(message, refused) {
+    status;
+    constructor(message, status) {
         super(message);
-        this.refused = refused;
+        this.status = status;
     }
 }
+export const patience = 10_000;
 async function ask(path) {
     let response;
+    let text;
     try {
-        response = await fetch(path, { signal: AbortSignal.timeout(10_000) });
+        response = await fetch(path, { signal: AbortSignal.timeout(patience) });
+        text = await response.text();
     }
     catch {
-        throw new NoAnswer("The coordinator does not answer.", false);
+        throw new NoAnswer("The coordinator does not answer.", 0);
     }
+    if ([502, 504].includes(response.status))
+        throw new NoAnswer("The coordinator does not answer.", 0);
     if (!response.ok)
-        throw new NoAnswer(await response.text(), response.status <= 500);
-    return response.json();
+        throw new NoAnswer(text, response.status);
+    return JSON.parse(text);
 }
 export async function askRun(id) {
     return (await ask(id === null ? "data/run" : `data/run?id=${encodeURIComponent(id)}`));
@@ -42,6 +50,9 @@ export async function askFleet(selection) {
 export async function askBoard(name) {
     return (await ask(`data/board?name=${encodeURIComponent(name)}`));
 }
-export async function askRuns(id = "") {
-    return (await ask(`data/runs?id=${encodeURIComponent(id)}`)).runs;
+export async function askRuns() {
+    return (await ask("data/runs?id=")).runs;
+}
+export async function askComparison(ids) {
+    return (await ask(`data/runs?id=${encodeURIComponent(ids.join("/"))}`));
 }

@@ -9,7 +9,7 @@ let refreshes = 0;
 function needAttention(some, all, thing) {
     return ["wait", `${some.toLocaleString("en")}${some === all ? "" : ` of ${all.toLocaleString("en")}`} ${thing}${all === 1 ? "" : "s"} need${some === 1 ? "s" : ""} attention`];
 }
-function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems }, runs) {
+function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems, reconnecting }, runs) {
     const sick = jobs.filter(({ healthy }) => !healthy).length;
     const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
     if (sick > 0)
@@ -18,6 +18,8 @@ function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems }
         return needAttention(troubled, total, "board");
     if (problem !== "" || unknown.length > 0)
         return ["wait", "Needs attention"];
+    if (reconnecting)
+        return ["off", "Boards are reconnecting"];
     if (total === 0)
         return ["off", "No boards yet"];
     const watchesMachines = runs.some((run) => run.is_of_faults && jobs.some(({ name }) => name === run.job));

@@ -1,8 +1,9 @@
 import { Chart } from "./chart.js";
 import { isOver, scoreInUse, scoreOf } from "./data.js";
-import { boardAddress, byId, child, command, join, link, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { boardAddress, byId, child, join, link, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { remedyLines } from "./health.js";
 import { modelTable, reasons, runOf } from "./models.js";
-import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, rate, runState, signet, wrongOf } from "./words.js";
+import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, runState, wrongOf } from "./words.js";
 export const listedAtFirst = 12;
 const listedPerClick = 100;
 const nightsShown = 60;
@@ -52,11 +53,8 @@ function figuresOf({ run, score, trivial }) {
         facts.push(["Trivial answer", figure({ ...score, value: trivial }, run.targets)]);
     return facts;
 }
-function remedyLines(run, { problems }) {
-    const typed = (words) => command(words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words);
-    return problems.filter(({ remedy }) => remedy !== "").map(({ remedy, command: words }) => join("p", "", ...remedy.split("`").map((part, i) => (i % 2 === 0 ? part : typed(part))), ...(words === "" ? [] : [": ", typed(words)])));
-}
-function openRunLines({ status, good }, job, last, isSick) {
+function openRunLines(current, job, last, isSick) {
+    const { status, good } = current;
     const isOpen = status.job === job && !isOver(status);
     const run = isOpen ? status : last;
     if (run === undefined || run.state === "done")
@@ -65,7 +63,7 @@ function openRunLines({ status, good }, job, last, isSick) {
     const line = join("p", "", runLink(run.id, `Run ${run.id}`), ": ", make("span", isOpen || isSick ? mood : "", state));
     if (!isOpen || status.round === 0 || status.ended !== "")
         return [line];
-    line.append(`, ${status.round.toLocaleString("en")} of ${count(status.rounds, "round")}`);
+    line.append(`, ${progress(current)}`);
     return [line, Object.assign(make("progress"), { max: status.rounds, value: status.round, ariaLabel: "Rounds done" })];
 }
 export class JobCard {
@@ -86,9 +84,10 @@ export class JobCard {
         const [nights, isSick] = [nightsOf(runs, health), health?.healthy === false];
         this.element.hidden = this.name === "" && fleet.matching === 0;
         this.element.classList.toggle("sick", isSick);
-        setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" ? "" : "✓ training is healthy");
+        setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" || fleet.reconnecting ? "" : "✓ training is healthy");
         update(this.part(".alarms"), fleet.alarms.map(({ board, classes }) => join("p", "wait", "Alarms on ", link(boardAddress(board), board), `: ${classes.join(", ")}`)));
-        const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text)), ...remedyLines(run, health)];
+        const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text))];
+        lines.push(...remedyLines(run, [...(health?.problems ?? []), ...(run.status.job === this.name ? run.problems : [])]));
         if (!isSick && runs.some((one) => one.is_of_faults))
             lines.push(make("p", "note", "This is the state of the training, not of the machines. For alerts within minutes, run the prediction service on the boards."));
         update(this.part(".health"), this.name === "" ? [] : [...lines, ...openRunLines(run, this.name, runs.at(-1), isSick)]);

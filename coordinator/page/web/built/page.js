@@ -1,24 +1,27 @@
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
+import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } from "./contact.js";
 import { NoAnswer, askBoard, askFleet, askRun, isOver } from "./data.js";
 import { byId, setText, setWord, showAnswer } from "./dom.js";
 import { refreshFleet } from "./fleet.js";
-import { connection, showBoardModels } from "./models.js";
+import { isBlamed, showAttention } from "./health.js";
+import { showBoardModels } from "./models.js";
 import { sharedMark, showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
 import { standings } from "./standing.js";
-import { bytes, capital, count, number, percent, runState, signet, time, wrongIn1000, wrongOf } from "./words.js";
+import { bytes, capital, count, number, percent, progress, runState, signet, time, wrongIn1000, wrongOf } from "./words.js";
 const views = ["fleet", "run", "runs", "board"];
 const every = 2000;
+const everyInBackground = 30_000;
 const charts = {
     accuracy: new Chart("Accuracy", (value) => percent(value, 1), "share"),
     falseAlarms: new Chart("False alarms in 1,000", (value) => number(value)),
     mistakes: new Chart("Mistakes in 1,000", (value) => number(value)),
-    testLoss: new Chart("Evaluation loss", (value) => number(value)),
+    testLoss: new Chart("Evaluation loss", (value) => number(value, 4)),
     testError: new Chart("Evaluation error (RMS)", (value) => number(value)),
-    loss: new Chart("Training loss", (value) => number(value)),
+    loss: new Chart("Training loss", (value) => number(value, 4)),
     rate: new Chart("Learning rate", (value) => number(value, 3)),
-    agreement: new Chart("Agreement of the votes", (value) => percent(value, 1), "share"),
+    agreement: new Chart("Size of the majority", (value) => percent(value, 1), "share"),
     voters: new Chart("Boards that voted", (value) => number(value), "count"),
 };
 const newest = byId("newest");
@@ -30,7 +33,6 @@ let fleetState;
 let stands = false;
 let neededBoards = null;
 let timer = 0;
-let answeredAt = "";
 function showLearning({ learning, status }) {
     const words = {
         improves: ["good", "Yes"],
@@ -41,6 +43,9 @@ function showLearning({ learning, status }) {
     const [mood, word] = words[learning.state] ?? ["off", learning.state];
     byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null || status.continued !== "";
     showAnswer("learning", mood, word, capital(learning.text));
+}
+function stateOfRun(shown) {
+    return shown.good && isBlamed(shown) ? ["wait", "needs attention"] : runState(shown.status, shown.good);
 }
 function nextStep(shown, state) {
     if (!shown.status.serving || !isOver(shown.status))
@@ -57,7 +62,7 @@ function showWaiting(shown) {
         showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
     };
     byId("waiting").hidden = status.state === "idle";
-    const [mood, state] = runState(status, good);
+    const [mood, state] = stateOfRun(shown);
     const last = rounds.elapsed_s.length - 1;
     const passed = (rounds.elapsed_s[last] ?? 0) - (rounds.elapsed_s[0] ?? 0);
     const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
@@ -72,19 +77,17 @@ function showWaiting(shown) {
     else
         say("busy", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds per second` : `Running, ${time(1 / pace)} per round`, rule);
 }
-function showTakingPart(shown, all) {
-    const { status, boards } = shown;
-    const live = boards.state.filter((state) => ["voting", "ready", "loading", "abstaining", "idle"].includes(state)).length;
+function showTakingPart({ status }, all) {
     const why = all.length === 0 ? "No board has connected yet" : summary(all);
-    const troubled = all.some(({ mood }) => mood === "bad" || mood === "wait");
     byId("taking-part").hidden = status.state === "starting" || (isOver(status) && all.length === 0);
     if (status.ended !== "") {
         showAnswer("taking-part", "off", count(status.agents_known, "board"), why);
     }
     else {
-        const of = Math.max(boards.state.filter((state, i) => state !== "revoked" && (state !== "declined" || boards.failed[i] === 1)).length, status.agents_wanted);
-        const mood = live === 0 && status.round > 0 ? "bad" : live < of || troubled ? "wait" : "good";
-        showAnswer("taking-part", mood, `${live.toLocaleString("en")} of ${count(of, "board")}`, why);
+        const of = Math.max(all.filter(({ state }) => state.mood !== "off").length, status.agents_live, status.agents_wanted);
+        const working = all.filter(({ state }) => state.mood === "good").length;
+        const troubled = all.some(({ mood }) => mood === "bad" || mood === "wait");
+        showAnswer("taking-part", working < of || troubled ? "wait" : "good", `${working.toLocaleString("en")} of ${count(of, "board")}`, why);
     }
 }
 function hasFleet({ status, earlier }) {
@@ -97,19 +100,24 @@ function showJoining(shown) {
     byId("join-without-keys").hidden = keys;
     byId("join-others").hidden = !/\/\/(127\.|localhost|\[::1\])/.test(address);
     setText(byId("join-command"), `signet-agent serve --name NAME --coordinator ${address} --data PATH`);
+    const place = byId(status.state === "idle" && viewOf(shown) === "fleet" ? "first-step" : "join-place");
+    if (byId("join").parentElement !== place)
+        place.append(byId("join"));
     const needsBoards = ["idle", "waiting"].includes(status.state);
     if (needsBoards !== neededBoards)
         byId("join").open = needsBoards;
     neededBoards = needsBoards;
 }
-function showProgress({ status, seconds_left: left }) {
+function showProgress(shown) {
+    const { status, seconds_left: left, planned_rounds: planned } = shown;
     byId("progress-section").hidden = status.round === 0;
     const bar = byId("progress");
     bar.hidden = isOver(status) || status.ended !== "";
     bar.max = Math.max(1, status.rounds);
     bar.value = status.round;
     const rest = left === null ? "" : `, about ${time(left)} left`;
-    setText(byId("progress-text"), `${status.round.toLocaleString("en")} of ${count(status.rounds, "round")}, ${time(status.training_s)} of training${rest}`);
+    const early = status.ended === "" && status.rounds < planned ? `. It will end early, after round ${status.rounds.toLocaleString("en")}, because its result has stopped improving.` : "";
+    setText(byId("progress-text"), `${progress(shown)}, ${time(status.training_s)} of training${rest}${early}`);
 }
 function showCharts({ rounds, newest: single, evaluations, status }) {
     byId("charts-section").hidden = byId("votes-section").hidden = rounds.round.length === 0;
@@ -123,11 +131,13 @@ function showCharts({ rounds, newest: single, evaluations, status }) {
         chart.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy]) => (wrong === name && accuracy !== null ? wrongIn1000(accuracy) : null)) });
     charts.testLoss.show({ x: judged.map(([round]) => round), y: judged.map(([, accuracy, loss]) => (accuracy === null && !inUnits ? loss : null)) });
     charts.testError.show({ x: judged.map(([round]) => round), y: judged.map(([, , loss]) => (inUnits && loss !== null ? Math.sqrt(loss) : null)) });
-    const x = shown.round.map((round, i) => round + (shown.count[i] ?? 1));
-    charts.loss.show({ x, y: shown.loss });
-    charts.rate.show({ x, y: shown.rate });
-    charts.agreement.show({ x, y: shown.margin.map((margin) => (margin === null ? null : (1 + margin) / 2)) });
-    charts.voters.show({ x, y: shown.voters });
+    const points = { from: shown.round.map((round) => round + 1), x: shown.last.map((round) => round + 1) };
+    const majority = (margin) => (margin === null ? null : (1 + margin) / 2);
+    charts.loss.show({ ...points, y: shown.loss, last: status.train_loss });
+    charts.rate.show({ ...points, y: shown.rate, last: status.rate });
+    charts.agreement.show({ ...points, y: shown.margin.map(majority), last: majority(single.margin.at(-1) ?? null) });
+    charts.voters.show({ ...points, y: shown.voters, last: single.voters.at(-1) ?? null });
+    byId("majority").hidden = charts.agreement.element.hidden;
     if (!newest.checked && byId("charts").querySelector(".chart:not([hidden])") === null)
         byId("charts-section").hidden = true;
 }
@@ -145,6 +155,7 @@ function showRun(shown) {
     const boards = standings(shown);
     byId("earlier").hidden = !shown.earlier || shown.users > 0;
     byId("boards-section").hidden = boards.length === 0;
+    showAttention(shown);
     showWaiting(shown);
     showLearning(shown);
     showTakingPart(shown, boards);
@@ -155,14 +166,15 @@ function showRun(shown) {
     const subject = isAdapted ? "Results are those of the shared model, before the boards adapt it. They" : "Results";
     const results = boards.some(({ loss }) => loss !== null) ? `${subject} are measured on each board's held-out samples. ` : "";
     setText(byId("charts-heading"), `Training curves${sharedMark(shown.status.quality)}`);
-    setText(byId("agreement"), results + (shown.agreement === null ? "" : `On average ${percent(shown.agreement)} of a board's signs match the majority.`));
+    setText(byId("agreement"), results + (boards.some(({ agreement }) => agreement !== null) ? "“Agree” is the share of a board's signs that matched the result in its last rounds." : ""));
     showCharts(shown);
     showBytes(shown);
 }
 function showTitle(title, [mood, state] = ["off", ""], brief = state) {
     setText(byId("title"), title);
-    setWord(byId("state"), mood, state);
-    document.title = [...new Set([capital(brief), title, "Signet"])].filter((part) => part !== "").join(" – ");
+    const outdated = outdatedState();
+    setWord(byId("state"), outdated === "" ? mood : "wait", outdated === "" ? state : outdated);
+    document.title = [...new Set([outdated === "" ? capital(brief) : outdated, title, "Signet"])].filter((part) => part !== "").join(" – ");
 }
 function showFrame(shown, view) {
     const { status, earlier, disk } = shown;
@@ -192,13 +204,13 @@ function show() {
     const [{ status }, name] = [run, asked("board")];
     if (name !== null) {
         const known = fleetBoard?.name === name && hasFleet(run) ? fleetBoard : undefined;
-        showTitle(name, known && connection(known));
+        showTitle(name, known && [known.states[0].mood, known.states[0].text]);
         showBoardModels(run, known);
         showBoard(status.job === "" ? "" : runName(run), standings(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
     }
     else if (view === "run") {
         const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : undefined;
-        showTitle(runName(run), runState(status, run.good), done);
+        showTitle(runName(run), stateOfRun(run), done);
         showRun(run);
     }
     else if (view === "fleet")
@@ -220,20 +232,11 @@ function asked(kind) {
 function viewOf(shown) {
     if (asked("board") !== null)
         return "board";
-    if (location.hash === "#runs")
+    if (/^#runs($|\/)/.test(location.hash))
         return "runs";
     if (!hasFleet(shown) || location.hash === "#run" || asked("run") !== null)
         return "run";
     return shown.status.serving || location.hash === "#fleet" ? "fleet" : "run";
-}
-function showTrouble(error) {
-    const refused = error instanceof NoAnswer && error.refused;
-    const why = error instanceof Error ? error.message : String(error);
-    const expected = !refused && run !== null && !run.status.serving && run.status.ended !== "";
-    setText(byId("trouble"), refused ? capital(why) : `${why} It may be stopped or unreachable; this page keeps retrying.`);
-    byId("trouble").hidden = expected;
-    setText(byId("last-update"), `${expected ? "The run is over and the coordinator has exited. " : ""}Last update: ${answeredAt}`);
-    byId("last-update").hidden = refused || answeredAt === "";
 }
 async function refreshBoard(name, { boards }) {
     [fleetBoard] = (await askFleet({ name })).boards;
@@ -249,26 +252,25 @@ async function refresh() {
             return;
         stands = now.status.round === run?.status.round;
         [run, runId] = [now, id];
-        answeredAt = new Date().toLocaleTimeString("en-GB");
+        checkProgress(now);
         if (name !== null)
             await refreshBoard(name, now);
         else if (viewOf(now) === "fleet")
             fleetState = await refreshFleet(now);
         else if (viewOf(now) === "runs")
             await refreshRuns(now);
-        byId("trouble").hidden = byId("last-update").hidden = true;
+        noteAnswer();
     }
     catch (error) {
         if (isOutdated())
             return;
-        if (id !== null && error instanceof NoAnswer && error.refused)
+        if (id !== null && error instanceof NoAnswer && error.status === 404)
             run = null;
-        showTrouble(error);
+        noteTrouble(error, run);
     }
     show();
     window.clearTimeout(timer);
-    if (!document.hidden)
-        timer = window.setTimeout(() => void refresh(), every);
+    timer = window.setTimeout(() => void refresh(), document.hidden ? everyInBackground : every);
 }
 for (const chart of [charts.accuracy, charts.falseAlarms, charts.mistakes, charts.testLoss, charts.testError, charts.loss])
     byId("charts").append(chart.element);
@@ -285,7 +287,10 @@ window.addEventListener("hashchange", () => {
     void refresh();
 });
 document.addEventListener("visibilitychange", () => {
-    if (!document.hidden)
-        void refresh();
+    if (document.hidden)
+        return;
+    noteReturn(everyInBackground);
+    show();
+    void refresh();
 });
 void refresh();

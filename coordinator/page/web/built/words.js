@@ -1,29 +1,3 @@
-const is = { one: "is", many: "are" };
-const has = { one: "has", many: "have" };
-const boardStates = {
-    voting: { mood: "good", sign: "●", verb: is, rest: "voting" },
-    ready: { mood: "good", sign: "○", verb: is, rest: "ready" },
-    loading: { mood: "wait", sign: "◔", verb: is, rest: "loading data" },
-    no_trainer: { mood: "wait", sign: "◔", verb: has, rest: "no trainer" },
-    abstaining: { mood: "wait", sign: "◑", verb: is, rest: "paused" },
-    late: { mood: "bad", sign: "▲", verb: is, rest: "too slow" },
-    lost: { mood: "bad", sign: "✕", verb: is, rest: "silent" },
-    left: { mood: "off", sign: "–", verb: has, rest: "left" },
-    absent: { mood: "off", sign: "–", verb: is, rest: "not connected" },
-    idle: { mood: "good", sign: "○", verb: is, rest: "connected" },
-    failed: { mood: "bad", sign: "✕", verb: has, rest: "failed" },
-    other_data: { mood: "off", sign: "–", verb: has, rest: "other data" },
-    declined: { mood: "bad", sign: "✕", verb: has, rest: "declined the job" },
-    finished: { mood: "off", sign: "✓", verb: has, rest: "taken part" },
-    revoked: { mood: "off", sign: "–", verb: is, rest: "revoked" },
-};
-export function boardState(state) {
-    const known = boardStates[state];
-    if (known === undefined)
-        return { mood: "off", sign: "?", text: state, plural: state };
-    const { mood, sign, verb, rest } = known;
-    return { mood, sign, text: `${verb.one} ${rest}`, plural: `${verb.many} ${rest}` };
-}
 const runStates = {
     idle: ["off", "no run yet"],
     starting: ["wait", "starting"],
@@ -37,8 +11,10 @@ const runStates = {
     failed: ["bad", "failed"],
     unreadable: ["bad", "unreadable"],
 };
-export function runState({ state, outcome, withheld }, good) {
+export function runState({ state, outcome, withheld, round }, good) {
     const known = state === "ended" && outcome !== "" ? outcome : state;
+    if (known === "done" && round === 0)
+        return ["off", "done without a model"];
     return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
 }
 export function signet({ as_service: needsRoot }, words) {
@@ -94,7 +70,7 @@ export function number(value, digits = 3) {
     if (value === null)
         return "–";
     if (value !== 0 && Math.abs(value) < 0.001)
-        return value.toExponential(digits - 2);
+        return Number(value.toPrecision(digits)).toExponential();
     return Number(value.toPrecision(digits)).toLocaleString("en", { maximumSignificantDigits: digits });
 }
 export function percent(share, digits = 0) {
@@ -122,6 +98,9 @@ export function time(seconds) {
 }
 export function count(n, thing) {
     return `${n.toLocaleString("en")} ${thing}${n === 1 ? "" : "s"}`;
+}
+export function progress({ status, planned_rounds: planned }) {
+    return `${status.round.toLocaleString("en")} of ${count(planned, "round")}`;
 }
 export function fileName(path) {
     return path.slice(path.lastIndexOf("/") + 1);

@@ -1,10 +1,12 @@
-import { scoreOf, type Board, type Strip } from "./data.js";
+import { scoreOf, type Board, type Mood, type Strip } from "./data.js";
 import { boardAddress, byId, join, link, make, setText, setWord, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
 import { count, figure, measured, number, percent, result, time, type Wrong } from "./words.js";
 
 /** So many boards are listed at first; more than this also have a map. */
 const listed = 12;
+/** They tell states apart without colours. */
+const signs: Record<Mood, string> = { good: "●", wait: "▲", bad: "✕", off: "–" };
 
 const list = byId("boards");
 const map = byId("map");
@@ -20,24 +22,32 @@ function stateMood({ state, mood }: Standing): string {
   return state.mood === "good" ? mood : state.mood;
 }
 
+function stateText({ state }: Standing): string {
+  return `${signs[state.mood]}\u00a0${state.text}`;
+}
+
+function votesCell({ votes, agreement }: Standing): HTMLElement {
+  return join("td", "figure", votes.toLocaleString("en"), make("span", "agrees note", agreement === null ? "" : `${percent(agreement)} agree`));
+}
+
 /** A column is left out if no board has a figure for it. A board's remarks have a row of their own. */
 function boardTable(boards: Standing[]): HTMLElement {
   const measure = shown.map((board) => measured(board, board.targets, board.wrong)).find((score) => score !== null)?.name;
-  const agrees = shown.some(({ agreement }) => agreement !== null);
+  const hasVotes = shown.some(({ votes }) => votes > 0);
   const rows = boards.flatMap((board) => {
     const score = measured(board, board.targets, board.wrong);
-    const cells = [make("td", stateMood(board), `${board.state.sign} ${board.state.text}`)];
+    const cells = [make("td", stateMood(board), stateText(board))];
     if (measure !== undefined) cells.push(make("td", board.isPoor ? "figure wait" : "figure", score === null ? "–" : figure(score)));
-    if (agrees) cells.push(make("td", "figure", percent(board.agreement)));
+    if (hasVotes) cells.push(votesCell(board));
     const row = tableRow(hasLinks ? link(boardAddress(board.name), board.name, "name") : make("span", "name", board.name), cells);
     return board.remarks.length === 0 ? [row] : [row, join("tr", "", Object.assign(make("td", "remark", board.remarks.join("; ")), { colSpan: cells.length + 1 }))];
   });
-  return table(["board", "state", ...(measure === undefined ? [] : [measure]), ...(agrees ? ["agrees"] : [])], rows);
+  return table(["board", "state", ...(measure === undefined ? [] : [measure]), ...(hasVotes ? ["votes"] : [])], rows);
 }
 
 function cell({ name, state, mood }: Standing): HTMLElement {
   // The list and the search are for the keyboard.
-  return Object.assign(hasLinks ? link(boardAddress(name), "", mood) : make("a", mood), { title: `${name} ${state.text}`, tabIndex: -1 });
+  return Object.assign(hasLinks ? link(boardAddress(name), "", mood) : make("a", mood), { title: `${name}: ${state.text}`, tabIndex: -1 });
 }
 
 function draw(): void {
@@ -67,11 +77,11 @@ export function showBoards(boards: Standing[], isCurrent: boolean): void {
   draw();
 }
 
-/** "998 are voting, 2 are silent": how many boards there are of each state. */
+/** "voting: 998, not connected: 2": how many boards there are of each state. */
 export function summary(boards: Standing[]): string {
-  const counts = new Map<string, { n: number; plural: string }>();
-  for (const { state: { text, plural } } of boards) counts.set(text, { n: (counts.get(text)?.n ?? 0) + 1, plural });
-  return [...counts].map(([text, { n, plural }]) => `${n.toLocaleString("en")} ${n === 1 ? text : plural}`).join(", ");
+  const counts = new Map<string, number>();
+  for (const { state: { text } } of boards) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return [...counts].map(([text, n]) => `${text}: ${n.toLocaleString("en")}`).join(", ");
 }
 
 function drawStrip(strip: Strip | null): void {
@@ -90,7 +100,7 @@ function drawStrip(strip: Strip | null): void {
   }));
   const rounds = sum(strip.rounds);
   const answers = `${count(sum(strip.votes), "vote")}, ${count(sum(strip.abstentions), "pause")}, ${count(sum(strip.late), "late vote")} in ${count(rounds, "round")}`;
-  setText(text, `${answers}. Each column is ${time(strip.every_s)}; votes are green, pauses yellow and late votes red. Gaps mean no answer.`);
+  setText(text, `Each column is ${time(strip.every_s)}; votes are green, pauses yellow and late votes red. Gaps mean no answer.`);
   box.setAttribute("role", "img");
   box.setAttribute("aria-label", answers);
 }
@@ -99,6 +109,8 @@ function facts(agent: Board["agent"], targets: string[], wrong: Wrong): [string,
   const data: [string, string][] = agent.samples === 0 ? [] : [["Its data", count(agent.samples, "sample")]];
   if (agent.adapted_loss !== null) data.unshift(["Adapted", result(scoreOf(agent, "adapted_"), targets, wrong)]);
   if (agent.holdout_samples > 0) data.unshift([agent.adapted_loss === null ? "Result" : "Shared model", `${result(scoreOf(agent, "holdout_"), targets, wrong)} on ${count(agent.holdout_samples, "held-out sample")}`]);
+  if (agent.votes + agent.abstentions + agent.late > 0) data.push(["Answers", `${count(agent.votes, "vote")}, ${count(agent.abstentions, "pause")}, ${count(agent.late, "late vote")}`]);
+  if (agent.mismatch !== null) data.push(["Agreement", `${percent(1 - agent.mismatch, 1)} of its signs in its last rounds matched the result`]);
   if (["idle", "absent"].includes(agent.state)) return data;
   const refused = Object.entries(agent.refused).map(([reason, n]) => `${String(n)} × ${reason}`).join(", ");
   const all: [string, string][] = [
@@ -106,7 +118,6 @@ function facts(agent: Board["agent"], targets: string[], wrong: Wrong): [string,
     ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
     ["CPU load", percent(agent.load)],
     ["Response time", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
-    ["Agrees with the majority", percent(agent.mismatch === null ? null : 1 - agent.mismatch, 1)],
     ["Signs that are wrong", agent.wrong_signs === null ? "not known" : `${percent(agent.wrong_signs)} (estimated)`],
     ["Weight of its votes", String(agent.weight)],
     ["Last pause", agent.last_abstention === "" ? "none" : agent.last_abstention],
@@ -119,7 +130,7 @@ function facts(agent: Board["agent"], targets: string[], wrong: Wrong): [string,
 /** A board's part in the current run, which `run` names. `details` are null if the coordinator has not answered. */
 export function showBoard(run: string, board: Standing | undefined, details: Board | null): void {
   setText(byId("board-run"), board === undefined ? "" : run);
-  setWord(byId("board-state"), board === undefined ? "" : stateMood(board), board === undefined ? "" : `${board.state.sign} ${board.state.text}`);
+  setWord(byId("board-state"), board === undefined ? "" : stateMood(board), board === undefined ? "" : stateText(board));
   setText(byId("board-remark"), board?.remarks.join("; ") ?? "");
   drawStrip(details?.strip ?? null);
   const known: [string, string][] = board === undefined || board.loss === null ? [] : [["Result", result(board, board.targets, board.wrong)]];

@@ -5,6 +5,10 @@ export interface Series {
   x: number[];
   /** null: not known; the curve has a gap there. */
   y: (number | null)[];
+  /** If points are means of several rounds: the first round of each. `x` has the last one. */
+  from?: number[];
+  /** The figure of the last round by itself. */
+  last?: number | null;
   /** If the points are runs: their names for the reader, their dates for the axis, and what they are compared with. */
   runs?: { id: string; day: string; offered: boolean; trivial: number | null }[];
 }
@@ -48,7 +52,8 @@ export class Chart {
     new ResizeObserver(() => { this.draw(); }).observe(this.svg);
     this.svg.addEventListener("pointermove", (event) => { this.point(event.clientX); });
     this.svg.addEventListener("pointerdown", (event) => { this.point(event.clientX); });
-    this.svg.addEventListener("pointerleave", () => { this.moveTo(null); });
+    // A finger leaves at the end of each tap, and its value must stay.
+    this.svg.addEventListener("pointerleave", ({ pointerType }) => { if (pointerType === "mouse") this.moveTo(null); });
     this.svg.addEventListener("blur", () => { this.moveTo(null); });
     this.svg.addEventListener("keydown", (event) => { this.key(event); });
   }
@@ -103,7 +108,7 @@ export class Chart {
       if (y !== null && this.series.runs === undefined) shapes.push(shape("circle", { class: "dot", cx: x, cy: atY(y), r: 4 }));
     }
     this.svg.replaceChildren(...shapes);
-    this.say(known);
+    this.say();
   }
 
   private path(values: (number | null)[], atX: (x: number) => number, atY: (y: number) => number): string {
@@ -113,12 +118,19 @@ export class Chart {
     return path === "" || path.includes("L") ? path : `${path}h8`;
   }
 
-  private say(known: number[]): void {
-    const value = this.cursor === null ? (known.at(-1) ?? null) : (this.series.y[this.cursor] ?? null);
-    const text = value === null ? "–" : this.format(value);
-    const run = this.series.runs?.at(this.cursor ?? -1);
-    const round = this.cursor === null ? "" : `round ${(this.series.x[this.cursor] ?? 0).toLocaleString("en")}: `;
-    const said = run === undefined ? round + text : `run ${run.id}: ${text}${run.trivial === null ? "" : `, trivial ${this.format(run.trivial)}`}`;
+  private readout(): string {
+    const { x, y, from, last, runs } = this.series;
+    const text = (value: number | null) => (value === null ? "–" : this.format(value));
+    if (this.cursor === null && last !== undefined) return `last round: ${text(last)}`;
+    const at = this.cursor ?? y.map((value) => value !== null).lastIndexOf(true);
+    const [value, run, end] = [text(y[at] ?? null), runs?.[at], x[at] ?? 0];
+    if (run !== undefined) return `run ${run.id}: ${value}${run.trivial === null ? "" : `, trivial ${text(run.trivial)}`}`;
+    const start = from?.[at] ?? end;
+    return `${start === end ? "round " : `mean of rounds ${start.toLocaleString("en")}–`}${end.toLocaleString("en")}: ${value}`;
+  }
+
+  private say(): void {
+    const said = this.readout();
     setText(this.output, said);
     this.svg.setAttribute("aria-label", `${this.title}, ${said}. Arrow keys read other points.`);
   }

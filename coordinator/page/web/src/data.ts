@@ -64,12 +64,32 @@ export interface Difference {
   usual_deviation: number;
 }
 
+/** How a state looks: the name of a class in page.css. */
+export type Mood = "good" | "wait" | "bad" | "off";
+
+/** The state of a board, as the coordinator words it. */
+export interface Condition {
+  text: string;
+  mood: Mood;
+}
+
+export interface Problem {
+  problem: string;
+  text: string;
+  needs_action: boolean;
+  remedy: string;
+  command: string;
+}
+
 export interface JobHealth {
   name: string;
   healthy: boolean;
   text: string;
   good_run: string;
-  problems: { problem: string; needs_action: boolean; remedy: string; command: string }[];
+  last_run: string;
+  /** What a deployment of that run would give up. */
+  losses: string;
+  problems: Problem[];
 }
 
 export interface Status extends Score<"best_"> {
@@ -88,6 +108,9 @@ export interface Status extends Score<"best_"> {
   rounds: number;
   agents_wanted: number;
   agents_known: number;
+  agents_live: number;
+  rate: number | null;
+  train_loss: number | null;
   bytes_up: number;
   bytes_down: number;
   training_s: number;
@@ -113,7 +136,7 @@ type Column = (number | null)[];
 /** Columns of equal length: one entry for each round, or for several rounds in a row. */
 export interface Rounds {
   round: number[];
-  count: number[];
+  last: number[];
   loss: Column;
   rate: Column;
   margin: Column;
@@ -123,6 +146,12 @@ export interface Rounds {
 
 export interface Run {
   status: Status;
+  /** Changes about once a second; null: it is final. */
+  snapshot: number | null;
+  /** An early end lowers `status.rounds`, but not these. */
+  planned_rounds: number;
+  /** Those of its boards, while it trains. */
+  problems: Problem[];
   good: boolean;
   /** The path of the model that can be downloaded, or "". */
   download: string;
@@ -138,11 +167,10 @@ export interface Run {
   float32_up: number;
   float32_down: number;
   disk: { written: number; per_day: number } | null;
-  agreement: number | null;
   has_keys: boolean;
   address: string;
   runs: number;
-  boards: { name: string[]; state: string[]; agreement: Column; accuracy: Column; loss: Column; mean_error: Column; held_out: number[]; failed: number[]; remark: string[] };
+  boards: { name: string[]; state: string[]; mood: Mood[]; votes: number[]; agreement: Column; accuracy: Column; loss: Column; mean_error: Column; held_out: number[]; loses_to_trivial: number[]; remark: string[] };
   rounds: Rounds;
   newest: Rounds;
   evaluations: { round: number[]; accuracy: Column; loss: Column };
@@ -153,6 +181,9 @@ export interface Agent extends Score<"holdout_">, Score<"adapted_"> {
   state: string;
   heard_s: number | null;
   samples: number;
+  votes: number;
+  abstentions: number;
+  late: number;
   last_abstention: string;
   refused: Record<string, number>;
   resyncs: number;
@@ -179,7 +210,7 @@ export interface Board {
   strip: Strip | null;
 }
 
-/** An entry of `signet runs --json`; the last three keys only come for a single run. */
+/** An entry of `signet runs --json`; the last two keys only come in a comparison. */
 export interface RunResult extends Findings, Score, Score<"trivial_">, Score<"worst_">, Score<"adapted_"> {
   id: string;
   job: string;
@@ -201,9 +232,20 @@ export interface RunResult extends Findings, Score, Score<"trivial_">, Score<"wo
   result_model: string;
   is_untested: boolean;
   is_of_network: boolean;
-  boards?: (Score & { name: string })[];
+  boards?: BoardResult[];
   classes?: ClassResult[];
-  settings?: string;
+}
+
+export interface BoardResult extends Score, Score<"adapted_"> {
+  name: string;
+  votes: number | null;
+  mismatch: number | null;
+}
+
+/** As `signet runs 1 2 --json`. */
+export interface Comparison {
+  runs: RunResult[];
+  differing_keys: { key: string; values: (string | null)[] }[];
 }
 
 /** What a board's model finds in the later rows of its log. Days count back from the log's newest row. */
@@ -238,6 +280,10 @@ export interface FleetBoard {
   failure: string;
   /** Those that need action, the worst first. */
   problems: string[];
+  /** One for each of those, or else one for its connection. */
+  states: [Condition, ...Condition[]];
+  /** Only if the board was asked for by its name. */
+  remedies?: Problem[];
   models: FleetModel[];
 }
 
@@ -245,6 +291,7 @@ export interface Fleet {
   total: number;
   matching: number;
   connected: number;
+  reconnecting: boolean;
   problems: { problem: string; boards: number }[];
   /** These two are of the job that was asked for, and include boards that are not listed. */
   alarms: { board: string; classes: string[] }[];
@@ -253,9 +300,14 @@ export interface Fleet {
   boards: FleetBoard[];
 }
 
-/** In a job for faults without a mistake, no board is the worst. */
-export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy, is_of_faults: isOfFaults }: Quality | RunResult): boolean {
-  return board !== "" && !(isOfFaults && accuracy === 1);
+/** Without a mistake, no board is the worst. */
+export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy }: Quality | RunResult): boolean {
+  return board !== "" && (accuracy ?? 0) < 1 - 1e-9;
+}
+
+/** `outcome` tells how a run ended that the coordinator has not closed yet. */
+export function isDone({ state, outcome }: Status): boolean {
+  return [state, outcome].includes("done");
 }
 
 export function isOver({ state }: Status): boolean {
@@ -266,22 +318,29 @@ export function isOver({ state }: Status): boolean {
 export class NoAnswer extends Error {
   constructor(
     message: string,
-    /** The coordinator answered, and refuses. */
-    readonly refused: boolean,
+    /** That of HTTP, if the coordinator has refused the question; otherwise 0. */
+    readonly status: number,
   ) {
     super(message);
   }
 }
 
+/** Milliseconds that the page waits for an answer. */
+export const patience = 10_000;
+
 async function ask(path: string): Promise<unknown> {
   let response: Response;
+  let text: string;
   try {
-    response = await fetch(path, { signal: AbortSignal.timeout(10_000) });
+    response = await fetch(path, { signal: AbortSignal.timeout(patience) });
+    text = await response.text();
   } catch {
-    throw new NoAnswer("The coordinator does not answer.", false);
+    throw new NoAnswer("The coordinator does not answer.", 0);
   }
-  if (!response.ok) throw new NoAnswer(await response.text(), response.status <= 500);
-  return response.json();
+  // These come from a proxy.
+  if ([502, 504].includes(response.status)) throw new NoAnswer("The coordinator does not answer.", 0);
+  if (!response.ok) throw new NoAnswer(text, response.status);
+  return JSON.parse(text);
 }
 
 /** The run with this id; null: the current one. */
@@ -297,7 +356,10 @@ export async function askBoard(name: string): Promise<Board> {
   return (await ask(`data/board?name=${encodeURIComponent(name)}`)) as Board;
 }
 
-/** All runs, or the one with this id. */
-export async function askRuns(id = ""): Promise<RunResult[]> {
-  return ((await ask(`data/runs?id=${encodeURIComponent(id)}`)) as { runs: RunResult[] }).runs;
+export async function askRuns(): Promise<RunResult[]> {
+  return ((await ask("data/runs?id=")) as { runs: RunResult[] }).runs;
+}
+
+export async function askComparison(ids: string[]): Promise<Comparison> {
+  return (await ask(`data/runs?id=${encodeURIComponent(ids.join("/"))}`)) as Comparison;
 }

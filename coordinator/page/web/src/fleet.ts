@@ -1,9 +1,9 @@
 // The view of the fleet: a card for each job. The coordinator ranks the boards, and only sends those that are listed.
-import { askFleet, type Fleet, type JobHealth, type Run, type RunResult, type Status } from "./data.js";
+import { askFleet, type Fleet, type JobHealth, type Mood, type Run, type RunResult, type Status } from "./data.js";
 import { byId, make, setText, update } from "./dom.js";
 import { JobCard, listedAtFirst } from "./job.js";
 import { allRuns } from "./runs.js";
-import { count, signet, type Mood } from "./words.js";
+import { count, signet } from "./words.js";
 
 const find = byId("fleet-find") as HTMLInputElement;
 const cards = new Map<string, JobCard>();
@@ -14,12 +14,13 @@ function needAttention(some: number, all: number, thing: string): [Mood, string]
 }
 
 /** The answer to "is my fleet well?" The coordinator hears of a machine's fault only with the next run. */
-function stateOf({ jobs, problem, unknown_boards: unknown }: Status, { total, problems }: Fleet, runs: RunResult[]): [Mood, string] {
+function stateOf({ jobs, problem, unknown_boards: unknown }: Status, { total, problems, reconnecting }: Fleet, runs: RunResult[]): [Mood, string] {
   const sick = jobs.filter(({ healthy }) => !healthy).length;
   const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
   if (sick > 0) return needAttention(sick, jobs.length, "job");
   if (troubled > 0) return needAttention(troubled, total, "board");
   if (problem !== "" || unknown.length > 0) return ["wait", "Needs attention"];
+  if (reconnecting) return ["off", "Boards are reconnecting"];
   if (total === 0) return ["off", "No boards yet"];
   const watchesMachines = runs.some((run) => run.is_of_faults && jobs.some(({ name }) => name === run.job));
   return ["good", watchesMachines ? "No problems with the training" : "No problems"];

@@ -1,9 +1,10 @@
 // The card of one job: its health, its result night by night, and its boards.
 import { Chart } from "./chart.js";
 import { isOver, scoreInUse, scoreOf, type Fleet, type JobHealth, type Run, type RunResult } from "./data.js";
-import { boardAddress, byId, child, command, join, link, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { boardAddress, byId, child, join, link, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { remedyLines } from "./health.js";
 import { modelTable, reasons, runOf } from "./models.js";
-import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, rate, runState, signet, wrongOf, type Measured } from "./words.js";
+import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, runState, wrongOf, type Measured } from "./words.js";
 
 export const listedAtFirst = 12;
 const listedPerClick = 100;
@@ -59,22 +60,16 @@ function figuresOf({ run, score, trivial }: Night): [string, string][] {
   return facts;
 }
 
-function remedyLines(run: Run, { problems }: JobHealth): HTMLElement[] {
-  const typed = (words: string) => command(words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words);
-  // A board's own reason may name a command too.
-  return problems.filter(({ remedy }) => remedy !== "").map(({ remedy, command: words }) =>
-    join("p", "", ...remedy.split("`").map((part, i) => (i % 2 === 0 ? part : typed(part))), ...(words === "" ? [] : [": ", typed(words)])));
-}
-
 /** The run in progress, or a last one that has not finished. */
-function openRunLines({ status, good }: Run, job: string, last: RunResult | undefined, isSick: boolean): HTMLElement[] {
+function openRunLines(current: Run, job: string, last: RunResult | undefined, isSick: boolean): HTMLElement[] {
+  const { status, good } = current;
   const isOpen = status.job === job && !isOver(status);
   const run = isOpen ? status : last;
   if (run === undefined || run.state === "done") return [];
   const [mood, state] = runState(run, good);
   const line = join("p", "", runLink(run.id, `Run ${run.id}`), ": ", make("span", isOpen || isSick ? mood : "", state));
   if (!isOpen || status.round === 0 || status.ended !== "") return [line];
-  line.append(`, ${status.round.toLocaleString("en")} of ${count(status.rounds, "round")}`);
+  line.append(`, ${progress(current)}`);
   return [line, Object.assign(make("progress"), { max: status.rounds, value: status.round, ariaLabel: "Rounds done" })];
 }
 
@@ -99,9 +94,10 @@ export class JobCard {
     const [nights, isSick] = [nightsOf(runs, health), health?.healthy === false];
     this.element.hidden = this.name === "" && fleet.matching === 0;
     this.element.classList.toggle("sick", isSick);
-    setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" ? "" : "✓ training is healthy");
+    setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" || fleet.reconnecting ? "" : "✓ training is healthy");
     update(this.part(".alarms"), fleet.alarms.map(({ board, classes }) => join("p", "wait", "Alarms on ", link(boardAddress(board), board), `: ${classes.join(", ")}`)));
-    const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text)), ...remedyLines(run, health)];
+    const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text))];
+    lines.push(...remedyLines(run, [...(health?.problems ?? []), ...(run.status.job === this.name ? run.problems : [])]));
     if (!isSick && runs.some((one) => one.is_of_faults)) lines.push(make("p", "note", "This is the state of the training, not of the machines. For alerts within minutes, run the prediction service on the boards."));
     update(this.part(".health"), this.name === "" ? [] : [...lines, ...openRunLines(run, this.name, runs.at(-1), isSick)]);
     const last = runs.filter(({ state }) => state === "done").at(-1);

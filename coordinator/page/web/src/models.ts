@@ -1,20 +1,8 @@
 // The models on the boards: a table for each job, and the view of one board.
 import type { FleetBoard, FleetModel, Run } from "./data.js";
-import { boardAddress, byId, command, join, link, make, runLink, table, tableRow, update } from "./dom.js";
-import { capital, count, date, figure, measured, number, result, signet, time, type Mood, type Wrong } from "./words.js";
-
-/** The other problems read well without their underscores. */
-const problemWords: Record<string, string> = { absent: "not connected", not_arrived: "model not received", inaccurate: "loses to the trivial answer", only_alarms: "has only rows with alarms" };
-
-function problemWord(problem: string): [Mood, string] {
-  return [problem === "failed" ? "bad" : "wait", problemWords[problem] ?? problem.replaceAll("_", " ")];
-}
-
-/** A connected board is only green if it has no problem. */
-export function connection({ connected, problems: [worst] }: FleetBoard): [Mood, string] {
-  if (worst !== undefined) return problemWord(worst);
-  return connected ? ["good", "connected"] : ["off", "not connected"];
-}
+import { boardAddress, byId, join, link, make, runLink, table, tableRow, update } from "./dom.js";
+import { remedyLines } from "./health.js";
+import { capital, count, date, figure, measured, number, result, time, type Wrong } from "./words.js";
 
 export function runOf({ id, listed }: { id: string; listed: boolean }): HTMLElement {
   return listed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
@@ -39,8 +27,7 @@ function offerText({ state, offered, reason }: FleetModel): string {
     case "pending": return `Run ${offered} is offered`;
     case "unchecked": return "The job's first model, saved during its run without a check";
     case "private": return `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`;
-    case "no_files": return capital(reason);
-    default: return "";
+    default: return capital(reason);
   }
 }
 
@@ -88,21 +75,18 @@ export function modelTable(boards: FleetBoard[], job: string): HTMLElement {
     // A model from before a change of the job may have another measure.
     if (measure !== undefined) cells.push(make("td", blamed === "score" ? "bad" : "", score === null ? "–" : `${score.name === measure ? "" : `${score.name} `}${figure(score)}`));
     if (hasLive) cells.push(make("td", blamed === "live" ? "figure bad" : "figure", live === null ? "–" : `${number(live)} / ${number(trivial)}`));
-    const [mood, state] = connection(board);
+    const [{ mood, text: state }] = board.states;
     cells.push(mood === "good" && model?.state === "declined" ? make("td", "off", `declined run ${model.offered}`) : make("td", mood, state));
     return tableRow(link(boardAddress(board.name), board.name, "name"), cells);
   });
   return table(["board", "model", ...(measure === undefined ? [] : [measure]), ...(hasLive ? ["live error / trivial"] : []), "state"], rows);
 }
 
-function modelLines(run: Run, board: FleetBoard, model: FleetModel): HTMLElement[] {
+function modelLines(model: FleetModel): HTMLElement[] {
   const score = result(model, [], wrongOn(model));
   const lines = [make("h2", "", model.job), join("p", "", ...inUse(model), score === "–" ? "" : ` · ${score}`), make("p", "note", offerText(model))];
   if (model.live_error !== null) lines.push(make("p", "note", `Live error ${number(model.live_error)}, trivial answer ${number(model.live_trivial_error)} (${count(model.live_forecasts, "forecast")})`));
   lines.push(...alarmTexts(model).map((text) => make("p", "note", text)));
-  if ((model.alarms?.classes.length ?? 0) > 0) lines.push(join("p", "note", "To confirm or dismiss them, run on this board: ", command("sudo signet-agent label")));
-  if (isInaccurate(board, model)) lines.push(make("p", "wait", "It loses to the trivial answer"));
-  if (model.state === "declined") lines.push(join("p", "note", `To use run ${model.offered} anyway: `, command(signet(run, `deploy ${model.offered} ${board.name} --force`))));
   return lines;
 }
 
@@ -110,7 +94,8 @@ function modelLines(run: Run, board: FleetBoard, model: FleetModel): HTMLElement
 export function showBoardModels(run: Run, board: FleetBoard | undefined): void {
   update(byId("board-models"), board === undefined ? [] : [
     ...[board.software, ...troubles(board)].map((text) => make("p", "note", text)),
-    ...board.problems.slice(1).filter((problem) => problem !== "inaccurate").map((problem) => make("p", ...problemWord(problem))),
-    ...board.models.filter(({ state }) => state !== "other_data").flatMap((model) => modelLines(run, board, model)),
+    ...board.states.slice(1).map(({ mood, text }) => make("p", mood, text)),
+    ...remedyLines(run, board.remedies ?? []),
+    ...board.models.filter(({ state }) => state !== "other_data").flatMap(modelLines),
   ]);
 }

@@ -1,5 +1,5 @@
 // The result of a run: quality, model file, classes, and data that differ.
-import { hasWorstBoard, isOver, leadsWithAdapted, scoreOf, type ClassResult, type Quality, type Run, type Score, type Status } from "./data.js";
+import { hasWorstBoard, isDone, isOver, leadsWithAdapted, scoreOf, type ClassResult, type Quality, type Run, type Score, type Status } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
 import { capital, count, falseAlarmCount, figure, fileName, findings, measured, number, percent, result, signet, wrongOf } from "./words.js";
@@ -27,7 +27,7 @@ function headline({ quality: q }: Status): string {
 
 /** For a result without warnings, in which every fault is measured, and found in most of its rows. */
 function faultsText({ weakest_recall: recall }: Quality): string {
-  return recall === null ? "" : `It finds each fault in ${recall < 1 ? `at least ${String(Math.floor(100 * recall))} %` : "all"} of the measured rows.`;
+  return recall === null ? "" : `It finds each fault of this run in ${recall < 1 ? `at least ${String(Math.floor(100 * recall))} %` : "all"} of the measured rows.`;
 }
 
 function whyNotEvaluated(status: Status): string {
@@ -65,10 +65,11 @@ function showQuality(run: Run, boards: Standing[]): void {
   if (evaluated && q.is_of_network) facts.push(["Network alone", "predictions are also blended with the trivial answer"]);
   const word = headline(run.status);
   const weak = boards.filter(({ isWeak }) => isWeak);
-  const outvoted = run.status.rule === "majority" ? ' The majority may outvote boards that differ: try vote.feedback = "carry".' : "";
-  const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.${outvoted}`];
-  // Warnings are only notes, unless the run has finished without an offer.
-  if (q.warnings.length > 0) showAnswer("quality", !run.good && [run.status.state, run.status.outcome].includes("done") ? "bad" : "", word, [...q.warnings, ...worse].join(" "));
+  const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.`];
+  // The reason for a missing offer stands above the figures. Otherwise, warnings are only notes.
+  if (evaluated && run.status.withheld !== "") showAnswer("quality", "off", word, ["These figures cover only the boards and classes that this run had.", ...q.warnings, ...worse].join(" "));
+  else if (evaluated && isDone(run.status) && !run.good) showAnswer("quality", "bad", word, worse.join(" "));
+  else if (q.warnings.length > 0) showAnswer("quality", "", word, [...q.warnings, ...worse].join(" "));
   else if (!evaluated) showAnswer("quality", "off", "Not known", whyNotEvaluated(run.status));
   else if (weak.length > 0) showAnswer("quality", "wait", word, worse.join(" "));
   else if (q.is_of_faults || q.verdict === "better") showAnswer("quality", run.good ? "good" : isOver(run.status) ? "off" : "busy", word, q.is_of_faults ? faultsText(q) : "It is better than the trivial answer.");
@@ -85,10 +86,10 @@ function showPrivacy({ privacy_epsilon: limit, privacy_delta: delta, privacy_spe
 
 function useOfModel(run: Run): (string | HTMLElement)[] {
   const { id, serving } = run.status;
-  if (run.good && !run.earlier) return ["It was offered to the boards. A board takes it unless it is clearly worse than its own."];
+  if (run.good && !run.earlier) return ["It was offered to the boards. The fleet's view shows which of them use it."];
   if (run.users > 0) return [`It is in use on ${count(run.users, "board")}.`];
-  const deploy = serving && /^\d+$/.test(id) ? [run.good ? "To go back to it: " : "To offer it anyway: ", command(signet(run, `deploy ${id}${run.good ? " --force" : ""}`))] : [];
-  return run.good ? deploy : ["It is not offered to the boards automatically. ", ...deploy];
+  if (!run.good) return ["It was not offered to the boards automatically."];
+  return serving && /^\d+$/.test(id) ? ["To go back to it: ", command(signet(run, `deploy ${id} --force`))] : [];
 }
 
 function modelHint({ model_use: use }: Run): (string | HTMLElement)[] {

@@ -1,7 +1,7 @@
 // The list of runs, and the comparison of those that are selected.
-import { askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, type ClassResult, type Run, type RunResult } from "./data.js";
+import { askComparison, askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, type BoardResult, type ClassResult, type Run, type RunResult } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, falseAlarmCount, fileName, percent, result, runState, time, wrongOf } from "./words.js";
+import { count, date, falseAlarmCount, figure, fileName, measured, percent, result, runState, time, wrongOf } from "./words.js";
 
 const listed = 6;
 /** The number of runs that are fetched in a refresh, on average. */
@@ -9,11 +9,31 @@ const runsPerRefresh = 20;
 const verdicts: Record<string, string> = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
 const list = byId("run-list");
 const more = byId("more-runs");
-const selected = new Set<string>();
+const comparison = byId("comparison");
+const jump = byId("to-comparison");
 let listsAll = false;
 let runs: RunResult[] = [];
 let fetchedAfter = "";
 let skipped = 0;
+
+/** The address has them, as in "#runs/1/2", so that they outlast a reload. */
+function selectedIds(): string[] {
+  const parts = location.hash.startsWith("#runs/") ? location.hash.split("/") : [];
+  return runs.map(({ id }) => id).filter((id) => parts.includes(encodeURIComponent(id)));
+}
+
+function isAdapted(result: RunResult | BoardResult): boolean {
+  return result.adapted_accuracy !== null || result.adapted_loss !== null;
+}
+
+function boardResult(board: BoardResult, run: RunResult): string {
+  const adapted = measured(scoreOf(board, "adapted_"), run.targets, wrongOf(run));
+  return result(board, run.targets, wrongOf(run)) + (adapted === null ? "" : ` shared, ${figure(adapted, run.targets)} adapted`);
+}
+
+function boardVotes({ name, votes, mismatch }: BoardResult): [string, string][] {
+  return votes === null ? [] : [[name, count(votes, "vote") + (mismatch === null ? "" : `, ${percent(1 - mismatch)} agree`)]];
+}
 
 function runResult(run: RunResult): string {
   if (run.is_untested) return "untested";
@@ -27,15 +47,15 @@ function classResult({ name, accuracy }: ClassResult, run: RunResult): string {
   return name === run.normal_class ? result({ accuracy, loss: null, mean_error: null }, [], "false alarms") : `recall ${percent(accuracy, 1)}`;
 }
 
-function row(run: RunResult): HTMLElement {
+function row(run: RunResult, isSelected: boolean): HTMLElement {
   const box = make("input") as HTMLInputElement;
   box.type = "checkbox";
   box.value = run.id;
-  box.checked = selected.has(run.id);
+  box.defaultChecked = isSelected;
   const [mood, state] = runState(run, run.good);
-  const about = [mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
+  const about = [run.withheld, mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
   if (!run.is_of_faults && (run.trivial_accuracy !== null || run.trivial_loss !== null)) about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
-  if (hasWorstBoard(run)) about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets, wrongOf(run))}`);
+  if (hasWorstBoard(run)) about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets, wrongOf(run))}${isAdapted(run) ? " (shared model)" : ""}`);
   if (run.result_model !== "") about.push(`result of ${fileName(run.result_model)}${run.is_of_network ? ", network alone" : ""}`);
   const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
   const remark = join("span", "remark", make("span", mood, state), ...about.filter((part) => part !== "").map((part) => ` · ${part}`));
@@ -43,52 +63,46 @@ function row(run: RunResult): HTMLElement {
 }
 
 function draw(): void {
-  const newest = [...runs].reverse();
-  update(list, (listsAll ? newest : newest.slice(0, listed)).map(row));
+  const selected = selectedIds();
+  const shown = [...runs].reverse().filter(({ id }, i) => listsAll || i < listed || selected.includes(id));
+  update(list, shown.map((run) => row(run, selected.includes(run.id))));
   more.hidden = runs.length <= listed;
   setText(more, listsAll ? "Show fewer" : `Show all ${String(runs.length)}`);
 }
 
 /** A heading, and a row for each label that any of the runs has. */
-function group(title: string, cells: Map<string, string>[], onlyDifferent = false): HTMLElement[] {
+function group(title: string, cells: Map<string, string>[]): HTMLElement[] {
   const labels = [...new Set(cells.flatMap((one) => [...one.keys()]))];
-  const rows = labels
-    .map((label) => [label, cells.map((one) => one.get(label) ?? "–")] as const)
-    .filter(([, values]) => !onlyDifferent || new Set(values).size > 1)
-    .map(([label, values]) => tableRow(label, values));
+  const rows = labels.map((label) => tableRow(label, cells.map((one) => one.get(label) ?? "–")));
   const heading = tableRow(title, cells.map(() => ""));
   heading.className = "group";
   return rows.length === 0 ? [] : [heading, ...rows];
 }
 
-/** Without the keys that only differ because they follow from another data.distribution. */
-function settingsToCompare(chosen: RunResult[]): Map<string, string>[] {
-  const all = chosen.map(({ settings = "" }) => new Map([...settings.matchAll(/^(\S+) = (.*)$/gm)].map(([, key = "", value = ""]) => [key, value])));
-  const following = ["training.local_steps", "training.local_rate", "training.noise", "training.error_feedback", "vote.feedback"];
-  if (new Set(all.map((one) => one.get("data.distribution"))).size > 1) for (const one of all) for (const key of following) one.delete(key);
-  return all;
-}
-
 async function compare(): Promise<void> {
-  const chosenIds = () => runs.map(({ id }) => id).filter((id) => selected.has(id));
-  const ids = chosenIds();
-  const chosen = (await Promise.all(ids.map((id) => askRuns(id)))).flat();
-  if (ids.join("/") !== chosenIds().join("/")) return;
+  const ids = selectedIds();
+  const { runs: chosen, differing_keys: keys } = ids.length === 0 ? { runs: [], differing_keys: [] } : await askComparison(ids);
+  if (ids.join("/") !== selectedIds().join("/")) return;
   const line = (label: string, cell: (run: RunResult) => string | HTMLElement) => tableRow(label, chosen.map(cell));
   const rows = [
     line("Job", (run) => run.job),
+    line("State", (run) => make("td", ...runState(run, run.good))),
+    ...(chosen.some((run) => run.withheld !== "") ? [line("Why it was withheld", (run) => (run.withheld === "" ? "–" : run.withheld))] : []),
     line("Result", (run) => runResult(run)),
     ...(chosen.every((run) => run.is_of_faults) ? [] : [line("Trivial answer", (run) => (run.is_of_faults ? "–" : result(scoreOf(run, "trivial_"), run.targets)))]),
     line("Rounds", (run) => run.round.toLocaleString("en")),
     line("Training time", (run) => time(run.training_s)),
     line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
-    ...group("By board", chosen.map((run) => new Map(run.boards?.map((one) => [one.name, result(one, run.targets, wrongOf(run))])))),
-    ...group("By class", chosen.map((run) => new Map(run.classes?.map((one) => [one.name, classResult(one, run)])))),
-    ...group("Keys that differ", settingsToCompare(chosen), true),
     line("Model", (run) => join("td", "", run.model === "" ? "–" : downloadLink(run.id))),
+    ...group("Keys that differ", chosen.map((_, i) => new Map(keys.map(({ key, values }) => [key, values[i] ?? "–"])))),
+    ...group("By board", chosen.map((run) => new Map(run.boards?.map((one) => [one.name, boardResult(one, run)])))),
+    ...group(`By class${chosen.some(isAdapted) ? " (shared model)" : ""}`, chosen.map((run) => new Map(run.classes?.map((one) => [one.name, classResult(one, run)])))),
+    ...group("Votes", chosen.map((run) => new Map(run.boards?.flatMap(boardVotes)))),
   ];
-  byId("comparison").hidden = chosen.length === 0;
-  update(byId("comparison"), [table(["Run", ...chosen.map(({ id }) => id)], rows)]);
+  byId("comparison-section").hidden = jump.hidden = chosen.length === 0;
+  setText(jump, chosen.length === 1 ? "Show the selected run ↓" : `Compare ${count(chosen.length, "run")} ↓`);
+  comparison.style.setProperty("--runs", String(chosen.length));
+  update(comparison, [table(["", ...chosen.map(({ id }) => `Run ${id}`)], rows)]);
 }
 
 /** All runs, the oldest first. Throws NoAnswer. A long list is fetched less often, unless a run has begun or ended. */
@@ -105,10 +119,13 @@ export async function refreshRuns(run: Run): Promise<void> {
   await compare();
 }
 
-list.addEventListener("input", ({ target }) => {
-  const { checked, value } = target as HTMLInputElement;
-  if (checked) selected.add(value);
-  else selected.delete(value);
+list.addEventListener("input", () => {
+  const ids = [...list.querySelectorAll<HTMLInputElement>(":checked")].map(({ value }) => encodeURIComponent(value));
+  history.replaceState(null, "", ["#runs", ...ids.reverse()].join("/"));
+});
+jump.addEventListener("click", () => {
+  byId("comparison-section").scrollIntoView();
+  comparison.focus({ preventScroll: true });
 });
 more.addEventListener("click", () => {
   listsAll = !listsAll;

@@ -1,13 +1,14 @@
-// Which boards need somebody's attention, and why.
-import { isOver, type Run, type Score } from "./data.js";
-import { boardState, number, wrongOf, type BoardState, type Mood, type Wrong } from "./words.js";
+// The boards of a run with their results. Their states come from the coordinator.
+import type { Condition, Mood, Run, Score } from "./data.js";
+import { number, wrongOf, type Wrong } from "./words.js";
 
 export interface Standing extends Score {
   name: string;
-  state: BoardState;
+  state: Condition;
   /** Of a regression. */
   targets: string[];
   wrong: Wrong;
+  votes: number;
   agreement: number | null;
   /** Its result is much worse than those of the other boards. */
   isWeak: boolean;
@@ -29,40 +30,29 @@ function median(values: (number | null)[], better: 1 | -1): number | null {
   return known[Math.floor(known.length / 2)] ?? null;
 }
 
-function stateOf({ boards, status }: Run, i: number): string {
-  const state = boards.state[i] ?? "";
-  if (boards.failed[i] === 1 && !["revoked", "declined"].includes(state)) return "failed";
-  if (state === "declined" && boards.failed[i] !== 1) return "other_data";
-  // Between runs, the fleet shows who is connected.
-  if (["idle", "absent"].includes(state) && isOver(status) && (boards.loss[i] ?? null) !== null) return "finished";
-  const ends = isOver(status) || status.state === "ending";
-  return ends && ["left", "ready"].includes(state) ? "finished" : state;
-}
-
 /** Those with problems first; among those, the worst result first. */
 export function standings(run: Run): Standing[] {
   const { boards, status } = run;
   const usualAccuracy = median(boards.accuracy, 1);
   const usualLoss = median(boards.loss, -1);
-  // A model for rare classes gives up plain accuracy on purpose.
-  const { verdict, balanced_accuracy: balanced = null, trivial_accuracy: plain, is_of_faults: isOfFaults } = status.quality;
-  const trivial = isOfFaults || balanced !== null || verdict === "finds_rare_classes" ? 0 : (plain ?? 0);
+  // A forecast falls back on the trivial answer by itself, and a job for faults has none.
+  const hasTrivial = !status.quality.is_of_network && !status.quality.is_of_faults;
   // Levels are meant to differ.
   const differences = run.model_use === "needs_levels" ? [] : status.differences;
   const all = boards.name.map((name, i): Standing => {
     const [accuracy, loss] = [boards.accuracy[i] ?? null, boards.loss[i] ?? null];
-    const remark = stateOf(run, i) === "other_data" ? "" : (boards.remark[i] ?? "");
+    const remark = boards.remark[i] ?? "";
     const remarks = remark === "" ? [] : [remark];
     // Few samples differ by chance.
     const chance = 2 * Math.sqrt(((usualAccuracy ?? 0) * (1 - (usualAccuracy ?? 0))) / Math.max(1, boards.held_out[i] ?? 1));
     const isWeak = accuracy === null ? loss !== null && loss > weakLoss * (usualLoss ?? Infinity) : (usualAccuracy ?? 0) - accuracy > Math.max(weakAccuracy, chance);
-    const isPoor = isWeak || (accuracy !== null && accuracy + chance < trivial);
+    const isPoor = isWeak || (hasTrivial && boards.loses_to_trivial[i] === 1);
     if (isPoor) remarks.push(isWeak ? "the model is much worse here than on the other boards" : "the model is worse than the trivial answer here");
     for (const one of differences.filter(({ board }) => board === name).slice(0, 3))
       remarks.push(`its '${one.column}' is around ${number(one.mean)}, elsewhere ${number(one.usual_mean)}`);
-    const state = boardState(stateOf(run, i));
-    const mood = state.mood !== "bad" && (isPoor || remark !== "") ? "wait" : state.mood;
-    return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, wrong: wrongOf(status.quality), agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
+    const state = { text: boards.state[i] ?? "", mood: boards.mood[i] ?? "off" };
+    const mood = state.mood !== "bad" && (isPoor || (remark !== "" && state.mood === "good")) ? "wait" : state.mood;
+    return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, wrong: wrongOf(status.quality), votes: boards.votes[i] ?? 0, agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
   });
   const rank = (one: Standing) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
   const score = (one: Standing) => (one.isPoor ? (one.accuracy ?? -(one.loss ?? 0)) : -Number.MAX_VALUE);

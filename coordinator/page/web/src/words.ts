@@ -1,47 +1,5 @@
 // Figures and states in words.
-import type { Findings, Run, Score } from "./data.js";
-
-/** How a state looks: the name of a class in page.css. */
-export type Mood = "good" | "wait" | "bad" | "off";
-
-export interface Word {
-  mood: Mood;
-  /** Tells states apart without colours. */
-  sign: string;
-  text: string;
-}
-
-/** `plural` is the text for several boards. */
-export interface BoardState extends Word {
-  plural: string;
-}
-
-const is = { one: "is", many: "are" };
-const has = { one: "has", many: "have" };
-const boardStates: Record<string, { mood: Mood; sign: string; verb: typeof is; rest: string }> = {
-  voting: { mood: "good", sign: "●", verb: is, rest: "voting" },
-  ready: { mood: "good", sign: "○", verb: is, rest: "ready" },
-  loading: { mood: "wait", sign: "◔", verb: is, rest: "loading data" },
-  no_trainer: { mood: "wait", sign: "◔", verb: has, rest: "no trainer" },
-  abstaining: { mood: "wait", sign: "◑", verb: is, rest: "paused" },
-  late: { mood: "bad", sign: "▲", verb: is, rest: "too slow" },
-  lost: { mood: "bad", sign: "✕", verb: is, rest: "silent" },
-  left: { mood: "off", sign: "–", verb: has, rest: "left" },
-  absent: { mood: "off", sign: "–", verb: is, rest: "not connected" },
-  idle: { mood: "good", sign: "○", verb: is, rest: "connected" },
-  failed: { mood: "bad", sign: "✕", verb: has, rest: "failed" },
-  other_data: { mood: "off", sign: "–", verb: has, rest: "other data" },
-  declined: { mood: "bad", sign: "✕", verb: has, rest: "declined the job" },
-  finished: { mood: "off", sign: "✓", verb: has, rest: "taken part" },
-  revoked: { mood: "off", sign: "–", verb: is, rest: "revoked" },
-};
-
-export function boardState(state: string): BoardState {
-  const known = boardStates[state];
-  if (known === undefined) return { mood: "off", sign: "?", text: state, plural: state };
-  const { mood, sign, verb, rest } = known;
-  return { mood, sign, text: `${verb.one} ${rest}`, plural: `${verb.many} ${rest}` };
-}
+import type { Findings, Mood, Run, Score } from "./data.js";
 
 /** A run that is in progress is "busy", because only a good run is green. */
 export type RunMood = Mood | "busy";
@@ -61,8 +19,9 @@ const runStates: Record<string, [RunMood, string]> = {
 };
 
 /** `outcome` tells how a run ended that the coordinator has not closed yet. */
-export function runState({ state, outcome, withheld }: { state: string; outcome: string; withheld: string }, good: boolean): [RunMood, string] {
+export function runState({ state, outcome, withheld, round }: { state: string; outcome: string; withheld: string; round: number }, good: boolean): [RunMood, string] {
   const known = state === "ended" && outcome !== "" ? outcome : state;
+  if (known === "done" && round === 0) return ["off", "done without a model"];
   return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
 }
 
@@ -137,7 +96,7 @@ export function result(score: Score, targets: string[], wrong: Wrong = ""): stri
 
 export function number(value: number | null, digits = 3): string {
   if (value === null) return "–";
-  if (value !== 0 && Math.abs(value) < 0.001) return value.toExponential(digits - 2);
+  if (value !== 0 && Math.abs(value) < 0.001) return Number(value.toPrecision(digits)).toExponential();
   return Number(value.toPrecision(digits)).toLocaleString("en", { maximumSignificantDigits: digits });
 }
 
@@ -167,6 +126,11 @@ export function time(seconds: number): string {
 
 export function count(n: number, thing: string): string {
   return `${n.toLocaleString("en")} ${thing}${n === 1 ? "" : "s"}`;
+}
+
+/** Such as "1,900 of 3,000 rounds". */
+export function progress({ status, planned_rounds: planned }: Run): string {
+  return `${status.round.toLocaleString("en")} of ${count(planned, "round")}`;
 }
 
 export function fileName(path: string): string {
