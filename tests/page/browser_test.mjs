@@ -145,7 +145,8 @@ test("a laptop shows a run, and the keyboard reads its charts", async () => {
 /** Waits until both pages have the text, and looks at their width. */
 async function shows(pages, state, selector, pattern) {
   for (const [size, page] of Object.entries(pages)) {
-    await soon(`${state}: ${pattern}`, async () => (await page.locator(selector).isVisible()) && pattern.test(await text(page, selector)));
+    await soon(`${state}: ${pattern}`, async () => (await page.locator(selector).isVisible()) && pattern.test(await text(page, selector)))
+      .catch(async (error) => assert.fail(`${error.message}; ${page.url()} has: ${await text(page, "body")} ${page.errors}`));
     assert.ok(await fits(page), `${state}: the page is wider than a ${size}`);
     await picture(page, `${state}-${size}`);
   }
@@ -543,7 +544,7 @@ test("the page says what the commands say of a finished, a rotated and a withhel
     await fleet.signet("start", "job.toml", "--rounds", "1000000");
     await soon("rounds", async () => (await fleet.run()).status.state === "collecting" && (await fleet.run()).status.round > 10);
     await fleet.stop(agents[2], "SIGKILL");
-    await go(pages, "Current run");
+    await go(pages, "Latest run");
     await shows(pages, "same-killed", "#boards", /west\s+▲\snot connected/);
     assert.doesNotMatch(await text(page, "#run-view"), /is connected|too slow/);
     assert.equal((await fleet.json("agents")).agents.find(({ name }) => name === "west").state, "lost");
@@ -575,9 +576,9 @@ test("the page says what the commands say of a finished, a rotated and a withhel
     assert.equal(await linesOf(page.locator("#run-list .name").first()), 1);
     await page.getByRole("button", { name: "Compare 3 runs" }).tap();
     assert.ok((await page.locator("#comparison").boundingBox()).y < phone.viewport.height / 2, "the comparison is not in view");
-    rmSync(join(fleet.folder, "runs/1/pumps-of-the-plant.safetensors"));
+    rmSync(join(fleet.folder, "runs/4/pumps-of-the-plant.safetensors"));
     await page.reload();
-    await shows(pages, "same-compared", "#comparison", /Model\s+–\s+download\s+download/);
+    await shows(pages, "same-compared", "#comparison", /Model\s+download\s+download\s+–/);
     const { runs, differing_keys: keys } = await fleet.json("runs", "1", "2", "4");
     const cells = (await page.locator("#comparison tbody tr").evaluateAll((rows) => rows.map((one) => [...one.children].map((cell) => cell.textContent))));
     const section = (title, next) => cells.slice(cells.findIndex(([label]) => label === title) + 1, next && cells.findIndex(([label]) => label === next));

@@ -2,7 +2,7 @@ import { scoreOf } from "./data.js";
 import { boardAddress, byId, join, link, make, setText, setWord, showFacts, table, tableRow, update } from "./dom.js";
 import { count, figure, measured, number, percent, result, time } from "./words.js";
 const listed = 12;
-const signs = { good: "●", wait: "▲", bad: "✕", off: "–" };
+const signs = { good: "●\u00a0", wait: "▲\u00a0", bad: "✕\u00a0", off: "" };
 const list = byId("boards");
 const map = byId("map");
 const more = byId("more");
@@ -14,7 +14,7 @@ function stateMood({ state, mood }) {
     return state.mood === "good" ? mood : state.mood;
 }
 function stateText({ state }) {
-    return `${signs[state.mood]}\u00a0${state.text}`;
+    return signs[state.mood] + state.text;
 }
 function votesCell({ votes, agreement }) {
     return join("td", "figure", votes.toLocaleString("en"), make("span", "agrees note", agreement === null ? "" : `${percent(agreement)} agree`));
@@ -105,7 +105,7 @@ function facts(agent, targets, wrong) {
         ["Last seen", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
         ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
         ["CPU load", percent(agent.load)],
-        ["Response time", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
+        ["Response time", agent.response_s === null ? "–" : `${number(1000 * agent.response_s)} ms`],
         ["Signs that are wrong", agent.wrong_signs === null ? "not known" : `${percent(agent.wrong_signs)} (estimated)`],
         ["Weight of its votes", String(agent.weight)],
         ["Last pause", agent.last_abstention === "" ? "none" : agent.last_abstention],

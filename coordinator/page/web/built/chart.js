@@ -81,7 +81,7 @@ export class Chart {
             shapes.push(shape("line", { class: "grid", x1: margin.left, x2: right, y1: atY(mark), y2: atY(mark) }));
             label(this.format(mark), margin.left - 5, atY(mark) + 4, "end");
         }
-        label(this.series.runs?.[0]?.day ?? first.toLocaleString("en"), margin.left, height - 5, "start");
+        label(this.series.runs?.[0]?.day ?? (this.series.from?.[0] ?? first).toLocaleString("en"), margin.left, height - 5, "start");
         label(this.series.runs?.at(-1)?.day ?? `round ${last.toLocaleString("en")}`, right, height - 5, "end");
         shapes.push(shape("path", { class: "trivial", d: this.path(trivial, atX, atY) }), shape("path", { class: "curve", d: this.path(this.series.y, atX, atY) }));
         this.series.runs?.forEach(({ offered }, i) => {

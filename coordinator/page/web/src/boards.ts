@@ -6,7 +6,7 @@ import { count, figure, measured, number, percent, result, time, type Wrong } fr
 /** So many boards are listed at first; more than this also have a map. */
 const listed = 12;
 /** They tell states apart without colours. */
-const signs: Record<Mood, string> = { good: "●", wait: "▲", bad: "✕", off: "–" };
+const signs: Record<Mood, string> = { good: "●\u00a0", wait: "▲\u00a0", bad: "✕\u00a0", off: "" };
 
 const list = byId("boards");
 const map = byId("map");
@@ -23,7 +23,7 @@ function stateMood({ state, mood }: Standing): string {
 }
 
 function stateText({ state }: Standing): string {
-  return `${signs[state.mood]}\u00a0${state.text}`;
+  return signs[state.mood] + state.text;
 }
 
 function votesCell({ votes, agreement }: Standing): HTMLElement {
@@ -117,7 +117,7 @@ function facts(agent: Board["agent"], targets: string[], wrong: Wrong): [string,
     ["Last seen", agent.heard_s === null ? "not since the coordinator started" : `${time(agent.heard_s)} ago`],
     ["Temperature", agent.heat_c === null ? "no sensor" : `${number(agent.heat_c)} °C`],
     ["CPU load", percent(agent.load)],
-    ["Response time", agent.response_s === null ? "–" : `${number(agent.response_s)} s`],
+    ["Response time", agent.response_s === null ? "–" : `${number(1000 * agent.response_s)} ms`],
     ["Signs that are wrong", agent.wrong_signs === null ? "not known" : `${percent(agent.wrong_signs)} (estimated)`],
     ["Weight of its votes", String(agent.weight)],
     ["Last pause", agent.last_abstention === "" ? "none" : agent.last_abstention],

@@ -27,6 +27,8 @@ function offerText({ state, offered, reason }: FleetModel): string {
     case "pending": return `Run ${offered} is offered`;
     case "unchecked": return "The job's first model, saved during its run without a check";
     case "private": return `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`;
+    case "current":
+    case "other_data": return "";
     default: return capital(reason);
   }
 }
