@@ -679,7 +679,7 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     await page.locator(`${card("pumps")} summary`).click();
     await shows({ laptop: page }, "alarms-notes", `${card("pumps")} details`, /west: Unanswered alarms of '<b>clog' on 1 of the last 7 days.*It leaves out 20 %[^]*east: It does not report its alarms/);
     await page.locator(`${row("pumps", "west")} a.name`).click();
-    await shows({ laptop: page }, "alarms-board", "#board-models", /'<b>clog'[^]*sudo signet-agent label/);
+    await shows({ laptop: page }, "alarms-board", "#board-models", /sudo signet-agent label[^]*'<b>clog'/);
     await hasNoAccuracy();
     await page.unrouteAll({ behavior: "wait" });
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
@@ -712,7 +712,8 @@ test("the first screen of thirty boards has the health, one remedy, and the boar
     for (const page of Object.values(pages)) {
       const first = page.locator(`${card("rooms")} tbody tr:first-child`);
       assert.match(await first.innerText(), /^room-30\s.*not connected$/);
-      assert.ok((await first.boundingBox()).y < page.viewportSize().height, "the board is not on the first screen");
+      // The row is replaced whenever the age of its model changes.
+      assert.ok((await soon("its place", () => first.boundingBox())).y < page.viewportSize().height, "the board is not on the first screen");
       const all = await text(page, "body");
       assert.equal(all.split("signet forget").length, 2);
       assert.doesNotMatch(all, /`/);

@@ -54,7 +54,8 @@ export function standings(run: Run): Standing[] {
     const mood = state.mood !== "bad" && (isPoor || (remark !== "" && state.mood === "good")) ? "wait" : state.mood;
     return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, wrong: wrongOf(status.quality), votes: boards.votes[i] ?? 0, agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
   });
-  const rank = (one: Standing) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
+  // A remark comes after a state that needs attention, and before all others.
+  const rank = ({ state, remarks }: Standing) => Math.min(order[state.mood], remarks.length > 0 ? 1.5 : Infinity);
   const score = (one: Standing) => (one.isPoor ? (one.accuracy ?? -(one.loss ?? 0)) : -Number.MAX_VALUE);
   return all.sort((a, b) => rank(a) - rank(b) || score(a) - score(b));
 }
