@@ -32,7 +32,7 @@ void PageFeed::begin_run(std::uint64_t dimension, Instant start) {
   saved_ = {};
   sampler_ = StripSampler(start);
   dimension_ = dimension;
-  rounds_ = votes_ = updates_ = planned_rounds_ = 0;
+  rounds_ = planned_rounds_ = 0;
   expire();
 }
 
@@ -62,8 +62,6 @@ void PageFeed::remember(const Evaluated& evaluation) {
 void PageFeed::add(const RoundReport& report) {
   ++rounds_;
   planned_rounds_ = std::max(planned_rounds_, report.rounds);
-  votes_ += report.voters;
-  updates_ += report.live;
   history_.add({report.round, double{report.rate}, report.train_loss, report.margin,
                 report.elapsed_s, report.voters, report.abstained, report.refused});
 }
@@ -102,9 +100,6 @@ std::shared_ptr<PageSnapshot> PageFeed::make(const RoundMachine& machine, const 
   made->rounds_since_start = rounds_;
   made->written = figures.written;
   made->writes_per_day = figures.writes_per_day;
-  const double float32 = 4.0 * static_cast<double>(dimension_);
-  made->float32_bytes_up = float32 * static_cast<double>(votes_);
-  made->float32_bytes_down = float32 * static_cast<double>(updates_);
   if (made->status.ended.empty())
     made->seconds_left = seconds_left(made->newest, made->status.round, made->status.rounds);
   return made;

@@ -92,7 +92,7 @@ class PageFeed {
   std::function<void(StatusAnswer&)> complete_;
   std::string address_;
   StripSampler sampler_;
-  std::uint64_t dimension_, rounds_ = 0, votes_ = 0, updates_ = 0;
+  std::uint64_t dimension_, rounds_ = 0;
   std::uint64_t planned_rounds_ = 0, made_ = 0;
   std::function<void()> wake_;
 

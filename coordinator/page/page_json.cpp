@@ -132,8 +132,6 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
        {"has_keys", s.has_keys},
        {"address", s.address},
        {"runs", s.runs ? s.runs->size() : 0},
-       {"float32_up", s.float32_bytes_up},
-       {"float32_down", s.float32_bytes_down},
        {"disk", disk_of(s)},
        {"boards", json_of(s.agents, s.status)},
        {"rounds", json_of(s.points)},

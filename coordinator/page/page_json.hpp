@@ -18,8 +18,8 @@ struct PageContext {
 
 /// The run, an overview of its boards, and the figures of its rounds: an object with the keys
 ///   status (of signet status --json), snapshot (its number; null if it is final), planned_rounds,
-///   problems (see problems_in_run()), learning {state, text}, seconds_left, dimension, float32_up,
-///   float32_down, has_keys, address, runs (their number), boards {name, state and mood (see
+///   problems (see problems_in_run()), learning {state, text}, seconds_left, dimension,
+///   has_keys, address, runs (their number), boards {name, state and mood (see
 ///   condition_in_run()), votes, agreement, accuracy, loss, mean_error, held_out, loses_to_trivial,
 ///   remark}, rounds and newest {round, last, count, loss, rate, margin, voters, abstained,
 ///   refused, elapsed_s}, evaluations {round, accuracy, loss}, good (see is_good_run()), download

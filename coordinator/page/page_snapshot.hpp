@@ -30,8 +30,6 @@ struct PageSnapshot {
   std::shared_ptr<const AnswerStrips> strips;
   std::uint64_t dimension = 0;           ///< number of parameters
   std::uint64_t rounds_since_start = 0;  ///< closed since the coordinator started
-  double float32_bytes_up = 0;           ///< size of the votes since then as 32-bit gradients
-  double float32_bytes_down = 0;         ///< size of the updates since then as 32-bit values
   std::optional<std::uint64_t>
       written;                         ///< bytes written to the disk since the coordinator started
   std::uint64_t writes_per_day = 0;    ///< limit of those bytes in 24 hours

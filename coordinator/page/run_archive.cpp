@@ -25,10 +25,11 @@ const RunResult* listed_run(const PageSnapshot& snapshot, const std::string& id)
   return found == snapshot.runs->end() ? nullptr : &*found;
 }
 
-/// Changes when the run is trained further.
+/// Changes when the run is trained further, is deployed, or its model has reached the boards.
 std::string version_of(const RunResult& run) {
   return run.id + "/" + run.run + "/" + to_string(run.state) + "/" + std::to_string(run.round) +
-         "/" + std::to_string(run.time);
+         "/" + std::to_string(run.time) + "/" + std::to_string(run.traffic.total()) + "/" +
+         run.withheld;
 }
 
 /// For a run that has no readable state file.
@@ -51,6 +52,9 @@ Result<SharedPageSnapshot> load(const RunResult& listed, const std::atomic<bool>
     run = *std::move(saved);
     const auto store = open_unless_running(listed.state_file);
     if (!store) return store.error();
+    const auto header = (*store)->header();
+    if (!header) return header.error();
+    feed.begin_run(*header ? (*header)->dimension : 0, Instant{});
     if (auto read = remember_rounds(**store, feed, cancelled); !read) return read.error();
   }
   feed.show_idle(std::move(run.status), std::move(run.agents), false, Instant{});

@@ -81,7 +81,7 @@ test("a phone sees rounds arrive, a lost board, and a coordinator that comes bac
     assert.match(await text(page, "#quality"), /Trivial answer\s+accuracy 33\.3 % \(always '0'\)/);
     assert.ok(await fits(page), "the page is wider than a phone");
     assert.ok(await page.locator("#progress").isVisible());
-    assert.match(await text(page, "#bytes"), /B up, .*B down. 32-bit gradients would take [\d.]+ times as much/);
+    assert.match(await text(page, "#traffic"), /B for each board \(.*B sent, .*B received\)\. .* 32-bit gradients would take [\d.]+\s.B/);
     assert.equal(await page.locator(".chart:visible").count(), 5);
     assert.equal(await page.locator("#state.good, #waiting .good, #quality .good").count(), 0);
     assert.ok((await page.locator("#charts").boundingBox()).y < 1.5 * phone.viewport.height, "the curves come late");
@@ -311,6 +311,8 @@ round = { agents = 2, heartbeat_s = 0.2 }
     await fleet.signet("resume", "1", "--rounds", "400");
     await shows({ phone: page }, "resumed", "#progress-text", /^400 of 400/);
     await soon("its end", async () => (await fleet.run()).status.state === "done");
+    const [{ votes }] = (await fleet.json("runs", "1")).runs[0].boards;
+    assert.ok(votes > 300 && votes <= 400, `${votes} votes are not those of both parts of the run`);
     await train("heat", "temperature");
     await go(pages, "Fleet");
     await shows(pages, "nights", `${card("heat")} .chart`, /^Accuracy\s+run 4: /);
@@ -485,6 +487,11 @@ test("a forecast and a classifier each have their own nights, boards and verdict
   }
 });
 
+const bytesIn = (words) => [...words.matchAll(/([\d.]+)\s(k|M|)B/g)].map(([, figure, unit]) => figure * { "": 1, k: 1e3, M: 1e6 }[unit]);
+const trafficOf = ({ bytes_up_per_agent: up, bytes_down_per_agent: down }) => [up + down, up, down];
+/** The page rounds to a tenth of its unit. */
+const isRounded = (shown, exact) => exact > 0 && Math.abs(shown - exact) <= (exact < 1e6 ? 500 : 50_000);
+
 /** Compares the view of a finished run with the answers of the commands. It must be the coordinator's last run. */
 async function compareWithCommands(fleet, pages, state) {
   const status = await fleet.json("status");
@@ -499,6 +506,11 @@ async function compareWithCommands(fleet, pages, state) {
       const [, shown] = /^last round: (.*)$/.exec(await text(page, `.chart:has(h3:text-is("${title}")) output`));
       assert.equal(Number(shown), Number(value.toPrecision(digits)), title);
     }
+    // It grows until the boards have fetched the model.
+    await soon("the traffic of the command", async () => {
+      const shown = bytesIn(await text(page, "#traffic"));
+      return trafficOf(await fleet.json("status")).every((exact, i) => isRounded(shown[i], exact));
+    });
     const alarms = Math.round((listed.false_alarms_in_1000 * listed.normal_samples) / 1000);
     assert.equal(await text(page, "#quality .word"), `False alarms: ${alarms} of ${listed.normal_samples.toLocaleString("en")} normal samples`);
     assert.ok(listed.boards.filter(({ votes }) => votes > status.round / 2).length >= 2);
@@ -585,8 +597,14 @@ test("the page says what the commands say of a finished, a rotated and a withhel
     assert.deepEqual(section("Keys that differ", "By board"), keys.map(({ key, values }) => [key, ...values.map((value) => value ?? "–")]));
     assert.deepEqual(keys.find(({ key }) => key === "vote.feedback").values, [null, '"rotated"', null]);
     assert.deepEqual(section("Votes")[0].map((cell) => cell.split(" ")[0]), ["east", ...runs.map(({ boards }) => boards[0].votes.toLocaleString("en"))]);
+    const traffic = bytesIn(cells.find(([label]) => label === "Traffic of a board").join(" "));
+    assert.ok(runs.every((run, i) => isRounded(traffic[i], trafficOf(run)[0])), String(traffic));
     assert.ok(cells.some((one) => one[3] === withheld.withheld));
     assert.ok(await page.locator("#comparison").evaluate((box) => box.scrollWidth <= box.clientWidth), "three runs do not fit a phone");
+
+    await page.locator("#run-list").getByRole("link", { name: "2: pumps" }).click();
+    await shows({ phone: page }, "same-earlier", "#run-view", /rotated votes[^]*32-bit gradients[^]*\d % agree/);
+    assert.ok(isRounded(bytesIn(await text(page, "#traffic"))[0], trafficOf(runs[1])[0]));
 
     agents[2] = fleet.serveAgent("west");
     await fleet.signet("start", "job.toml", "--wait", "--rounds", "600");

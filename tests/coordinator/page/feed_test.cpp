@@ -61,7 +61,7 @@ TEST_CASE("a thread that looks waits for the loop", "[coordinator][page]") {
   CHECK(seen->status.round == 3);
 }
 
-TEST_CASE("a snapshot contains the run, its boards and the saved bytes", "[coordinator][page]") {
+TEST_CASE("a snapshot contains the run, its boards and its rounds", "[coordinator][page]") {
   PageScene scene;
   scene.feed.remember(Evaluated{RoundId{2}, {0.5, 1.25}});
   const auto snapshot = scene.snapshot();
@@ -79,9 +79,8 @@ TEST_CASE("a snapshot contains the run, its boards and the saved bytes", "[coord
   CHECK(run["newest"] == run["rounds"]);
   CHECK(run["evaluations"]["round"] == json::array({2}));
   CHECK(run["evaluations"]["accuracy"] == json({0.5}));
-  // Three rounds of three votes with a float32 for each of 70 parameters.
-  CHECK(run["float32_up"] == 3 * 3 * 70 * 4);
-  CHECK(run["float32_down"] == 3 * 3 * 70 * 4);
+  CHECK(run["rounds"]["last"] == json({0, 1, 2}));
+  CHECK(run["dimension"] == 70);
 }
 
 TEST_CASE("the planned rounds stay when a run is going to end early", "[coordinator][page]") {

@@ -8,6 +8,9 @@ export function leadsWithAdapted(result) {
 export function scoreInUse(result) {
     return leadsWithAdapted(result) ? scoreOf(result, "adapted_") : result;
 }
+export function trafficOf({ bytes_up_per_agent: up, bytes_down_per_agent: down }) {
+    return up === null || down === null ? null : up + down;
+}
 export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy }) {
     return board !== "" && (accuracy ?? 0) < 1 - 1e-9;
 }

@@ -1,7 +1,7 @@
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } from "./contact.js";
-import { NoAnswer, askBoard, askFleet, askRun, isOver } from "./data.js";
+import { NoAnswer, askBoard, askFleet, askRun, isOver, trafficOf } from "./data.js";
 import { byId, setText, setWord, showAnswer } from "./dom.js";
 import { refreshFleet } from "./fleet.js";
 import { isBlamed, showAttention } from "./health.js";
@@ -141,10 +141,13 @@ function showCharts({ rounds, newest: single, evaluations, status }) {
     if (!newest.checked && byId("charts").querySelector(".chart:not([hidden])") === null)
         byId("charts-section").hidden = true;
 }
-function showBytes({ status, float32_up: up, float32_down: down }) {
-    const times = number((up + down) / (status.bytes_up + status.bytes_down));
-    byId("bytes").hidden = up === 0 || status.bytes_up === 0;
-    setText(byId("bytes"), `Sent since the run was started or continued: ${bytes(status.bytes_up)} up, ${bytes(status.bytes_down)} down. 32-bit gradients would take ${times} times as much.`);
+function showTraffic({ status, dimension }) {
+    const total = trafficOf(status);
+    byId("traffic").hidden = total === null;
+    if (total === null)
+        return;
+    const float32 = dimension === 0 ? "" : ` As many rounds with 32-bit gradients would take ${bytes(2 * 4 * dimension * status.round)}.`;
+    setText(byId("traffic"), `Traffic: ${bytes(total)} for each board (${bytes(status.bytes_up_per_agent)} sent, ${bytes(status.bytes_down_per_agent)} received).${float32}`);
 }
 function runName({ status, earlier }) {
     if (status.job === "")
@@ -168,7 +171,7 @@ function showRun(shown) {
     setText(byId("charts-heading"), `Training curves${sharedMark(shown.status.quality)}`);
     setText(byId("agreement"), results + (boards.some(({ agreement }) => agreement !== null) ? "“Agree” is the share of a board's signs that matched the result in its last rounds." : ""));
     showCharts(shown);
-    showBytes(shown);
+    showTraffic(shown);
 }
 function showTitle(title, [mood, state] = ["off", ""], brief = state) {
     setText(byId("title"), title);

@@ -1,7 +1,8 @@
-import { askComparison, askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf } from "./data.js";
+import { askComparison, askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, trafficOf } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, falseAlarmCount, figure, fileName, measured, percent, result, runState, time, wrongOf } from "./words.js";
+import { bytes, count, date, falseAlarmCount, figure, fileName, measured, percent, result, runState, time, wrongOf } from "./words.js";
 const listed = 6;
+const longText = 50;
 const runsPerRefresh = 20;
 const verdicts = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
 const list = byId("run-list");
@@ -62,38 +63,48 @@ function draw() {
     more.hidden = runs.length <= listed;
     setText(more, listsAll ? "Show fewer" : `Show all ${String(runs.length)}`);
 }
-function group(title, cells) {
-    const labels = [...new Set(cells.flatMap((one) => [...one.keys()]))];
-    const rows = labels.map((label) => tableRow(label, cells.map((one) => one.get(label) ?? "–")));
-    const heading = tableRow(title, cells.map(() => ""));
+function textRow(label, ids, texts) {
+    const row = tableRow(label, texts.map((text, i) => {
+        const cell = make("td", "", text);
+        cell.dataset["run"] = ids[i];
+        return cell;
+    }));
+    row.classList.toggle("long", texts.some((text) => text.length > longText));
+    return row;
+}
+function group(title, ids, cells) {
+    const labels = new Set(cells.flatMap((one) => [...one.keys()].filter((label) => cells.some((other) => (other.get(label) ?? "–") !== "–"))));
+    const heading = tableRow(title, ids.map((id) => `Run ${id}`));
     heading.className = "group";
-    return rows.length === 0 ? [] : [heading, ...rows];
+    return labels.size === 0 ? [] : [heading, ...[...labels].map((label) => textRow(label, ids, cells.map((one) => one.get(label) ?? "–")))];
 }
 async function compare() {
     const ids = selectedIds();
     const { runs: chosen, differing_keys: keys } = ids.length === 0 ? { runs: [], differing_keys: [] } : await askComparison(ids);
     if (ids.join("/") !== selectedIds().join("/"))
         return;
+    const found = chosen.map(({ id }) => id);
     const line = (label, cell) => tableRow(label, chosen.map(cell));
     const rows = [
         line("Job", (run) => run.job),
         line("State", (run) => make("td", ...runState(run, run.good))),
-        ...(chosen.some((run) => run.withheld !== "") ? [line("Why it was withheld", (run) => (run.withheld === "" ? "–" : run.withheld))] : []),
+        ...(chosen.some((run) => run.withheld !== "") ? [textRow("Why it was withheld", found, chosen.map((run) => (run.withheld === "" ? "–" : run.withheld)))] : []),
         line("Result", (run) => runResult(run)),
         ...(chosen.every((run) => run.is_of_faults) ? [] : [line("Trivial answer", (run) => (run.is_of_faults ? "–" : result(scoreOf(run, "trivial_"), run.targets)))]),
         line("Rounds", (run) => run.round.toLocaleString("en")),
         line("Training time", (run) => time(run.training_s)),
+        line("Traffic of a board", (run) => bytes(trafficOf(run))),
         line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
         line("Model", (run) => join("td", "", run.model === "" ? "–" : downloadLink(run.id))),
-        ...group("Keys that differ", chosen.map((_, i) => new Map(keys.map(({ key, values }) => [key, values[i] ?? "–"])))),
-        ...group("By board", chosen.map((run) => new Map(run.boards?.map((one) => [one.name, boardResult(one, run)])))),
-        ...group(`By class${chosen.some(isAdapted) ? " (shared model)" : ""}`, chosen.map((run) => new Map(run.classes?.map((one) => [one.name, classResult(one, run)])))),
-        ...group("Votes", chosen.map((run) => new Map(run.boards?.flatMap(boardVotes)))),
+        ...group("Keys that differ", found, chosen.map((_, i) => new Map(keys.map(({ key, values }) => [key, values[i] ?? "–"])))),
+        ...group("By board", found, chosen.map((run) => new Map(run.boards?.map((one) => [one.name, boardResult(one, run)])))),
+        ...group(`By class${chosen.some(isAdapted) ? " (shared model)" : ""}`, found, chosen.map((run) => new Map(run.classes?.map((one) => [one.name, classResult(one, run)])))),
+        ...group("Votes", found, chosen.map((run) => new Map(run.boards?.flatMap(boardVotes)))),
     ];
     byId("comparison-section").hidden = jump.hidden = chosen.length === 0;
     setText(jump, chosen.length === 1 ? "Show the selected run ↓" : `Compare ${count(chosen.length, "run")} ↓`);
     comparison.style.setProperty("--runs", String(chosen.length));
-    update(comparison, [table(["", ...chosen.map(({ id }) => `Run ${id}`)], rows)]);
+    update(comparison, [table(["", ...found.map((id) => `Run ${id}`)], rows)]);
 }
 export async function allRuns({ runs: known, status }) {
     const news = [known, status.id, status.state].join("/");

@@ -27,7 +27,7 @@ export function standings(run) {
         const mood = state.mood !== "bad" && (isPoor || (remark !== "" && state.mood === "good")) ? "wait" : state.mood;
         return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, wrong: wrongOf(status.quality), votes: boards.votes[i] ?? 0, agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
     });
-    const rank = (one) => (order[one.mood] >= order.good && one.remarks.length > 0 ? 1.5 : order[one.mood]);
+    const rank = ({ state, remarks }) => Math.min(order[state.mood], remarks.length > 0 ? 1.5 : Infinity);
     const score = (one) => (one.isPoor ? (one.accuracy ?? -(one.loss ?? 0)) : -Number.MAX_VALUE);
     return all.sort((a, b) => rank(a) - rank(b) || score(a) - score(b));
 }

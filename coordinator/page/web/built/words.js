@@ -77,6 +77,8 @@ export function percent(share, digits = 0) {
     return share === null ? "–" : `${(100 * share).toFixed(digits)} %`;
 }
 export function bytes(count) {
+    if (count === null)
+        return "–";
     const units = ["B", "kB", "MB", "GB", "TB", "PB"];
     let unit = 0;
     while (count >= 999.5 && unit + 1 < units.length) {

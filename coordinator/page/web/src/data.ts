@@ -92,7 +92,17 @@ export interface JobHealth {
   problems: Problem[];
 }
 
-export interface Status extends Score<"best_"> {
+/** The bytes that a run has cost one board. */
+export interface Traffic {
+  bytes_up_per_agent: number | null;
+  bytes_down_per_agent: number | null;
+}
+
+export function trafficOf({ bytes_up_per_agent: up, bytes_down_per_agent: down }: Traffic): number | null {
+  return up === null || down === null ? null : up + down;
+}
+
+export interface Status extends Traffic, Score<"best_"> {
   id: string;
   serving: boolean;
   problem: string;
@@ -111,8 +121,6 @@ export interface Status extends Score<"best_"> {
   agents_live: number;
   rate: number | null;
   train_loss: number | null;
-  bytes_up: number;
-  bytes_down: number;
   training_s: number;
   ended: string;
   outcome: string;
@@ -164,8 +172,8 @@ export interface Run {
   as_service: boolean;
   learning: { state: string; text: string };
   seconds_left: number | null;
-  float32_up: number;
-  float32_down: number;
+  /** The number of parameters; 0: not known. */
+  dimension: number;
   disk: { written: number; per_day: number } | null;
   has_keys: boolean;
   address: string;
@@ -211,7 +219,7 @@ export interface Board {
 }
 
 /** An entry of `signet runs --json`; the last two keys only come in a comparison. */
-export interface RunResult extends Findings, Score, Score<"trivial_">, Score<"worst_">, Score<"adapted_"> {
+export interface RunResult extends Findings, Traffic, Score, Score<"trivial_">, Score<"worst_">, Score<"adapted_"> {
   id: string;
   job: string;
   state: string;

@@ -3,7 +3,7 @@
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } from "./contact.js";
-import { NoAnswer, askBoard, askFleet, askRun, isOver, type Board, type FleetBoard, type Mood, type Run } from "./data.js";
+import { NoAnswer, askBoard, askFleet, askRun, isOver, trafficOf, type Board, type FleetBoard, type Mood, type Run } from "./data.js";
 import { byId, setText, setWord, showAnswer } from "./dom.js";
 import { refreshFleet } from "./fleet.js";
 import { isBlamed, showAttention } from "./health.js";
@@ -155,10 +155,13 @@ function showCharts({ rounds, newest: single, evaluations, status }: Run): void 
   if (!newest.checked && byId("charts").querySelector(".chart:not([hidden])") === null) byId("charts-section").hidden = true;
 }
 
-function showBytes({ status, float32_up: up, float32_down: down }: Run): void {
-  const times = number((up + down) / (status.bytes_up + status.bytes_down));
-  byId("bytes").hidden = up === 0 || status.bytes_up === 0;
-  setText(byId("bytes"), `Sent since the run was started or continued: ${bytes(status.bytes_up)} up, ${bytes(status.bytes_down)} down. 32-bit gradients would take ${times} times as much.`);
+function showTraffic({ status, dimension }: Run): void {
+  const total = trafficOf(status);
+  byId("traffic").hidden = total === null;
+  if (total === null) return;
+  // In each round, a gradient would go up, and the parameters would come down.
+  const float32 = dimension === 0 ? "" : ` As many rounds with 32-bit gradients would take ${bytes(2 * 4 * dimension * status.round)}.`;
+  setText(byId("traffic"), `Traffic: ${bytes(total)} for each board (${bytes(status.bytes_up_per_agent)} sent, ${bytes(status.bytes_down_per_agent)} received).${float32}`);
 }
 
 function runName({ status, earlier }: Run): string {
@@ -183,7 +186,7 @@ function showRun(shown: Run): void {
   setText(byId("charts-heading"), `Training curves${sharedMark(shown.status.quality)}`);
   setText(byId("agreement"), results + (boards.some(({ agreement }) => agreement !== null) ? "“Agree” is the share of a board's signs that matched the result in its last rounds." : ""));
   showCharts(shown);
-  showBytes(shown);
+  showTraffic(shown);
 }
 
 /** `brief` is the state in the browser's tab. */

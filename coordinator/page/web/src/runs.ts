@@ -1,9 +1,10 @@
 // The list of runs, and the comparison of those that are selected.
-import { askComparison, askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, type BoardResult, type ClassResult, type Run, type RunResult } from "./data.js";
+import { askComparison, askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, trafficOf, type BoardResult, type ClassResult, type Run, type RunResult } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { count, date, falseAlarmCount, figure, fileName, measured, percent, result, runState, time, wrongOf } from "./words.js";
+import { bytes, count, date, falseAlarmCount, figure, fileName, measured, percent, result, runState, time, wrongOf } from "./words.js";
 
 const listed = 6;
+const longText = 50;
 /** The number of runs that are fetched in a refresh, on average. */
 const runsPerRefresh = 20;
 const verdicts: Record<string, string> = { hardly_better: "hardly better than the trivial answer", no_better: "no better than the trivial answer" };
@@ -70,39 +71,51 @@ function draw(): void {
   setText(more, listsAll ? "Show fewer" : `Show all ${String(runs.length)}`);
 }
 
-/** A heading, and a row for each label that any of the runs has. */
-function group(title: string, cells: Map<string, string>[]): HTMLElement[] {
-  const labels = [...new Set(cells.flatMap((one) => [...one.keys()]))];
-  const rows = labels.map((label) => tableRow(label, cells.map((one) => one.get(label) ?? "–")));
-  const heading = tableRow(title, cells.map(() => ""));
+/** On a phone, long texts stand below each other, each with the name of its run. */
+function textRow(label: string, ids: string[], texts: string[]): HTMLElement {
+  const row = tableRow(label, texts.map((text, i) => {
+    const cell = make("td", "", text);
+    cell.dataset["run"] = ids[i];
+    return cell;
+  }));
+  row.classList.toggle("long", texts.some((text) => text.length > longText));
+  return row;
+}
+
+/** A heading, and a row for each label that any of the runs has a figure for. */
+function group(title: string, ids: string[], cells: Map<string, string>[]): HTMLElement[] {
+  const labels = new Set(cells.flatMap((one) => [...one.keys()].filter((label) => cells.some((other) => (other.get(label) ?? "–") !== "–"))));
+  const heading = tableRow(title, ids.map((id) => `Run ${id}`));
   heading.className = "group";
-  return rows.length === 0 ? [] : [heading, ...rows];
+  return labels.size === 0 ? [] : [heading, ...[...labels].map((label) => textRow(label, ids, cells.map((one) => one.get(label) ?? "–")))];
 }
 
 async function compare(): Promise<void> {
   const ids = selectedIds();
   const { runs: chosen, differing_keys: keys } = ids.length === 0 ? { runs: [], differing_keys: [] } : await askComparison(ids);
   if (ids.join("/") !== selectedIds().join("/")) return;
+  const found = chosen.map(({ id }) => id);
   const line = (label: string, cell: (run: RunResult) => string | HTMLElement) => tableRow(label, chosen.map(cell));
   const rows = [
     line("Job", (run) => run.job),
     line("State", (run) => make("td", ...runState(run, run.good))),
-    ...(chosen.some((run) => run.withheld !== "") ? [line("Why it was withheld", (run) => (run.withheld === "" ? "–" : run.withheld))] : []),
+    ...(chosen.some((run) => run.withheld !== "") ? [textRow("Why it was withheld", found, chosen.map((run) => (run.withheld === "" ? "–" : run.withheld)))] : []),
     line("Result", (run) => runResult(run)),
     ...(chosen.every((run) => run.is_of_faults) ? [] : [line("Trivial answer", (run) => (run.is_of_faults ? "–" : result(scoreOf(run, "trivial_"), run.targets)))]),
     line("Rounds", (run) => run.round.toLocaleString("en")),
     line("Training time", (run) => time(run.training_s)),
+    line("Traffic of a board", (run) => bytes(trafficOf(run))),
     line("Voting rule", (run) => (run.rule === "" ? "–" : run.rule)),
     line("Model", (run) => join("td", "", run.model === "" ? "–" : downloadLink(run.id))),
-    ...group("Keys that differ", chosen.map((_, i) => new Map(keys.map(({ key, values }) => [key, values[i] ?? "–"])))),
-    ...group("By board", chosen.map((run) => new Map(run.boards?.map((one) => [one.name, boardResult(one, run)])))),
-    ...group(`By class${chosen.some(isAdapted) ? " (shared model)" : ""}`, chosen.map((run) => new Map(run.classes?.map((one) => [one.name, classResult(one, run)])))),
-    ...group("Votes", chosen.map((run) => new Map(run.boards?.flatMap(boardVotes)))),
+    ...group("Keys that differ", found, chosen.map((_, i) => new Map(keys.map(({ key, values }) => [key, values[i] ?? "–"])))),
+    ...group("By board", found, chosen.map((run) => new Map(run.boards?.map((one) => [one.name, boardResult(one, run)])))),
+    ...group(`By class${chosen.some(isAdapted) ? " (shared model)" : ""}`, found, chosen.map((run) => new Map(run.classes?.map((one) => [one.name, classResult(one, run)])))),
+    ...group("Votes", found, chosen.map((run) => new Map(run.boards?.flatMap(boardVotes)))),
   ];
   byId("comparison-section").hidden = jump.hidden = chosen.length === 0;
   setText(jump, chosen.length === 1 ? "Show the selected run ↓" : `Compare ${count(chosen.length, "run")} ↓`);
   comparison.style.setProperty("--runs", String(chosen.length));
-  update(comparison, [table(["", ...chosen.map(({ id }) => `Run ${id}`)], rows)]);
+  update(comparison, [table(["", ...found.map((id) => `Run ${id}`)], rows)]);
 }
 
 /** All runs, the oldest first. Throws NoAnswer. A long list is fetched less often, unless a run has begun or ended. */

@@ -104,7 +104,8 @@ export function percent(share: number | null, digits = 0): string {
   return share === null ? "–" : `${(100 * share).toFixed(digits)} %`;
 }
 
-export function bytes(count: number): string {
+export function bytes(count: number | null): string {
+  if (count === null) return "–";
   const units = ["B", "kB", "MB", "GB", "TB", "PB"];
   let unit = 0;
   while (count >= 999.5 && unit + 1 < units.length) {
