@@ -78,24 +78,43 @@ void note_unused_names(const DataFiles& files, const std::vector<std::string>& c
   }
 }
 
-Finding look_at_rows(const std::string& path, const Format& format, DataSpec spec,
-                     const Sources& sources, const DataFiles& files) {
-  const auto load = [&](std::size_t classes) {
-    spec.classes = classes;
-    Reading reading{spec, files};
+bool names_columns(const DataSpec& spec) {
+  return !(spec.label_column.empty() && spec.feature_columns.empty() &&
+           spec.ignored_columns.empty() && spec.table.categories.empty() &&
+           spec.series.group_column.empty());
+}
+
+/// The job is unknown here, and may ignore a column of words or use it as the label.
+Result<Dataset> load_rows(const Format& format, const DataSpec& spec, const TablesSummary& tables,
+                          const Sources& sources, const DataFiles& files) {
+  const auto load = [&](std::size_t classes, const std::vector<std::string>& ignored) {
+    DataSpec own = spec;
+    own.classes = classes;
+    own.ignored_columns = ignored;
+    Reading reading{own, files};
     return load_dataset(reading, sources, Part::Any, scratch_storage());
   };
+  // A reading of all columns would fail, but only at the end.
+  const bool skips_words = tables.has_words_in_most_rows && !names_columns(spec);
+  if (skips_words)
+    if (auto numbers = load(0, tables.word_columns)) return numbers;
   constexpr std::size_t any_label = std::size_t{1} << 30;
-  auto data = load(format.has_columns() ? 0 : any_label);
-  if (!data && data.error().kind == ErrorKind::Missing) data = load(0);
-  auto described = format.has_columns() ? describe_tables(sources, files) : TablesSummary();
+  auto data = load(format.has_columns() ? 0 : any_label, spec.ignored_columns);
+  if (!data && data.error().kind == ErrorKind::Missing) data = load(0, spec.ignored_columns);
+  if (!data && !skips_words && !tables.word_columns.empty())
+    if (auto numbers = load(0, tables.word_columns)) return numbers;
+  return data;
+}
+
+/// `long_interval_ms` is that of interval_of_long_table().
+Finding look_at_rows(const std::string& path, const Format& format, const DataSpec& spec,
+                     std::int64_t long_interval_ms, const Sources& sources,
+                     const DataFiles& files) {
+  auto described =
+      format.has_columns() ? describe_tables(sources, files, long_interval_ms) : TablesSummary();
   const TablesSummary tables = described ? *std::move(described) : TablesSummary();
   const std::vector<std::string>& words = tables.word_columns;
-  // The job is unknown here, and may ignore a column of words or use it as the label.
-  if (!data && !words.empty()) {
-    spec.ignored_columns = words;
-    if (auto numbers = load(0)) data = std::move(numbers);
-  }
+  const auto data = load_rows(format, spec, tables, sources, files);
   for (const auto& [cause, setting] :
        {std::pair(Cause::NoHeader, "sets data.header"),
         {Cause::OtherInterval, "has a longer data.interval"},
@@ -127,11 +146,12 @@ Finding look_at_rows(const std::string& path, const Format& format, DataSpec spe
 /// Also accepts the tables that only a key of the job makes readable.
 Finding look_at_files(const std::string& path, const Format& format, DataSpec spec,
                       const Sources& sources, const DataFiles& files) {
-  if (spec.table.interval_ms > 0) return look_at_rows(path, format, spec, sources, files);
+  std::int64_t long_ms = 0;
   if (format.has_columns())
-    if (const auto ms = interval_of_long_table(sources.files[0], files))
-      spec.table.interval_ms = *ms;
-  Finding finding = look_at_rows(path, format, spec, sources, files);
+    if (const auto ms = interval_of_long_table(sources.files[0], files)) long_ms = *ms;
+  if (spec.table.interval_ms > 0) return look_at_rows(path, format, spec, long_ms, sources, files);
+  spec.table.interval_ms = long_ms;
+  Finding finding = look_at_rows(path, format, spec, long_ms, sources, files);
   if (spec.table.interval_ms > 0)
     finding.details.push_back(
         "this table has one sensor reading per row; for this check, they were grouped by " +

@@ -113,11 +113,9 @@ Result<Evaluation> evaluate_with_parts(const EvaluateCommand& command, Predictor
   return evaluation;
 }
 
-ExitCode write_plot(const EvaluateCommand& command, const PlotInput& input) {
-  const auto plot = make_plot(input.predictor.card());
-  if (auto added = plot->add(input); !added) return failed_with(ExitCode::Data, added.error());
-  const std::string svg =
-      plot->svg(command.model + " on " + command.data, input.evaluation.quality);
+ExitCode write_plot(const EvaluateCommand& command, Plot& plot, const PlotInput& input) {
+  if (auto added = plot.add(input); !added) return failed_with(ExitCode::Data, added.error());
+  const std::string svg = plot.svg(command.model + " on " + command.data, input.evaluation.quality);
   const Status written = write_file_atomically(*command.plot, view_bytes(svg));
   return written ? ExitCode::Done : failed_with(ExitCode::Other, written.error());
 }
@@ -143,37 +141,39 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   if (!threshold) return failed_with(ExitCode::Data, threshold.error());
   const ModelCard& card = predictor.card();
   const auto network = evaluate_with_parts(command, predictor, *data, {});
-  const auto forecasts =
-      network ? past_forecasts(predictor, *data, *sources, files) : network.error();
-  if (!forecasts)
-    return failed_with(ExitCode::Data, with_prefix(command.data + ": ", forecasts.error()));
-  auto evaluation =
-      forecasts->empty() ? network : evaluate_with_parts(command, predictor, *data, *forecasts);
+  if (!network)
+    return failed_with(ExitCode::Data, with_prefix(command.data + ": ", network.error()));
+  Evaluation evaluation = *network;
+  const PlotInput plotted{.predictor = predictor,
+                          .samples = *data,
+                          .evaluation = evaluation,
+                          .sources = *sources,
+                          .coverage = coverage,
+                          .threshold = *threshold,
+                          .fixed_threshold = command.alarms.fixed_threshold,
+                          .labels = command.labels,
+                          .encoding = command.alarms.encoding};
+  const auto plot = command.plot ? make_plot(card) : nullptr;
+  const AnswerWatcher watcher =
+      plot && card.forecasts_changes() ? plot->watch(plotted) : AnswerWatcher();
+  const auto past = past_answers(predictor, *data, *sources, files,
+                                 coverage ? coverage : watcher.coverage, watcher.visit);
+  if (!past) return failed_with(ExitCode::Data, with_prefix(command.data + ": ", past.error()));
+  // The same data have passed the checks above.
+  if (!past->forecasts.empty())
+    evaluation = *evaluate_with_parts(command, predictor, *data, past->forecasts);
+  if (coverage) evaluation.intervals = past->inside;
   // The standard input cannot be read again.
   if (*threshold && card.data.format == "csv" && command.data != "-") {
     const auto counts = count_alarms(predictor, {{}, *threshold, command.alarms.fixed_threshold},
                                      *sources, command.labels, files);
     if (!counts) return failed_with(ExitCode::Data, counts.error());
     for (const std::string& line : counts->remarks) log_warning("{}", line);
-    evaluation->alarms = *counts;
+    evaluation.alarms = *counts;
   }
-  if (coverage) {
-    const auto counts = count_inside(predictor, *coverage, *data, *sources, files);
-    if (!counts) return failed_with(ExitCode::Data, counts.error());
-    evaluation->intervals = *counts;
-  }
-  const ExitCode shown = show_answer(command.json ? evaluation_json(card, *evaluation, *network)
-                                                  : evaluation_table(card, *evaluation, *network));
-  if (!command.plot || shown != ExitCode::Done) return shown;
-  return write_plot(command, {.predictor = predictor,
-                              .samples = *data,
-                              .evaluation = *evaluation,
-                              .sources = *sources,
-                              .coverage = coverage,
-                              .threshold = *threshold,
-                              .fixed_threshold = command.alarms.fixed_threshold,
-                              .labels = command.labels,
-                              .encoding = command.alarms.encoding});
+  const ExitCode shown = show_answer(command.json ? evaluation_json(card, evaluation, *network)
+                                                  : evaluation_table(card, evaluation, *network));
+  return plot && shown == ExitCode::Done ? write_plot(command, *plot, plotted) : shown;
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 
 #include "cli/init/counters.hpp"
 #include "cli/init/long_tables.hpp"
+#include "core/base/median.hpp"
 #include "core/base/text.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
@@ -150,15 +151,15 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   }
   if (!column.has_numbers()) return "it holds times";
   if (is_identifier(column)) return "it is named like an identifier";
-  const std::vector<double> values = column.sorted_values();
+  const std::vector<double> values = column.known_values();
   if (values.empty()) return "it has no values";
+  const auto [lowest, highest] = std::ranges::minmax(values);
   if (command.anomalies) return "";  // A change of a constant is an anomaly.
   // A switch that has always been on may show the first fault. Other constants are often set
   // points, whose change would be mistaken for a part of that fault.
-  if (command.marks_periods() && values.front() == 1) return "";
+  if (command.marks_periods() && lowest == 1) return "";
   // A constant 0 is a sensor at rest, which other boards may see change.
-  if (values.size() > 1 && values.front() == values.back() && values.front() != 0)
-    return "it is constant";
+  if (values.size() > 1 && lowest == highest && lowest != 0) return "it is constant";
   return "";
 }
 
@@ -177,11 +178,13 @@ bool has_one_word_on_each_board(const SurveyedColumn& column, const TableSurvey&
 bool has_long_tail(const SurveyedColumn& column) {
   constexpr std::size_t kValuesMin = 50;
   constexpr double kTailOfMedian = 30;
-  std::vector<double> values = column.sorted_values();
+  std::vector<double> values = column.known_values();
   std::erase(values, 0.0);
-  if (values.size() < kValuesMin || values.front() < 0) return false;
-  const double median = values[values.size() / 2];
-  return median >= 1 && values[(values.size() - 1) * 99 / 100] > kTailOfMedian * median;
+  if (values.size() < kValuesMin || std::ranges::min(values) < 0) return false;
+  const double median = median_of(values, Middle::Upper);
+  const auto tail = values.begin() + (std::ssize(values) - 1) * 99 / 100;
+  std::ranges::nth_element(values, tail);
+  return median >= 1 && *tail > kTailOfMedian * median;
 }
 
 /// True if the variance within the classes is clearly below that of the whole column.
@@ -210,7 +213,7 @@ bool differs_by_class(const SurveyedColumn& column, const SurveyedColumn& label)
 
 bool is_mostly_empty(const SurveyedColumn& column) {
   return (column.has_numbers() || column.content.kind == CellKind::Empty) &&
-         2 * column.sorted_values().size() < column.cells.size();
+         2 * column.known_values().size() < column.cells.size();
 }
 
 /// As with beacons, of which each board hears only some.
@@ -391,15 +394,16 @@ class Chooser {
 };
 
 std::string contents_of(const SurveyedColumn& column, bool counts_missing) {
-  const std::vector<double> values = column.sorted_values();
+  const std::vector<double> values = column.known_values();
   if (values.empty()) return "";
+  const auto [lowest, highest] = std::ranges::minmax(values);
   std::vector<std::string> words;
   for (const auto& [word, rows] : column.words)
     if (words.size() <= kWordsShown)
       words.push_back(words.size() < kWordsShown ? quoted_text(word) : "...");
   const std::string& unit = column.content.unit;
   const std::string text = column.has_numbers()
-                               ? fmt::format("{:g} to {:g}{}{}", values.front(), values.back(),
+                               ? fmt::format("{:g} to {:g}{}{}", lowest, highest,
                                              unit.empty() ? "" : " ", printable(unit))
                                : counted(column.words.size(), "word") + ": " + config::join(words);
   const std::size_t missing = column.values.size() - values.size();

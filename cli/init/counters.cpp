@@ -79,8 +79,8 @@ bool restarts_in_groups(const TableSurvey& survey, const SurveyedColumn& column,
   const std::vector<double>& values = column.values;
   const auto restarts = rows_where([&](std::size_t row) { return values[row] < values[row - 1]; });
   if (restarts.size() < 2) return false;
-  const std::vector<double> sorted = column.sorted_values();
-  const double low = sorted.front() + (sorted.back() - sorted.front()) / 10;
+  const auto [lowest, highest] = std::ranges::minmax(column.known_values());
+  const double low = lowest + (highest - lowest) / 10;
   return std::ranges::all_of(restarts, [&](std::size_t row) { return values[row] <= low; }) &&
          std::ranges::any_of(survey.columns, [&](const SurveyedColumn& other) {
            const auto changes = [&](std::size_t row) {

@@ -266,19 +266,12 @@ void note_time_shares(const TimeShares& time, const DataSpec& spec, Findings& fi
 }
 
 /// Returns the board's classes.
-Result<ClassSamples> check_table(const std::string& path, const Job& job, const DataFiles& files,
+Result<ClassSamples> check_table(const std::string& path, const Job& job, TrialTable& table,
                                  Findings& findings) {
-  const DataStorage storage = scratch_storage();
-  ReadFindings found;
-  const auto data = read_part(job.data, path, Part::Train, files, [&](const Sources& sources) {
-    Reading reading{job.data, files, {.storage = &storage}};
-    auto loaded = load_dataset(reading, sources, Part::Train, storage);
-    found = std::move(reading.found);
-    findings.trained_files.clear();
-    for (const Source& file : sources.files) findings.trained_files.insert(file.path);
-    return loaded;
-  });
-  if (!data) return data.error();
+  if (auto loaded = table.load(path, job.data); !loaded) return loaded.error();
+  const Dataset* const data = &table.data();
+  const ReadFindings& found = table.found();
+  findings.trained_files = table.trained_files();
   if (auto fits = check_for_normalisation(job, *data); !fits)
     return with_place({path}, fits.error());
   if (std::string doubt = normalisation_warning(job, *data); !doubt.empty())
@@ -306,11 +299,11 @@ Result<ClassSamples> check_table(const std::string& path, const Job& job, const 
 }
 
 Status check_tables(const std::vector<std::string>& paths, const Job& job, const DataFiles& files,
-                    Findings& findings) {
+                    TrialTable& table, Findings& findings) {
   std::vector<ClassSamples> classes;
   for (const std::string& path : paths) {
     Findings own;
-    auto checked = check_table(path, job, files, own);
+    auto checked = check_table(path, job, table, own);
     if (!checked) return checked.error();
     classes.push_back(*std::move(checked));
     findings.has_slow_rows = findings.has_slow_rows || own.has_slow_rows;
@@ -319,6 +312,7 @@ Status check_tables(const std::vector<std::string>& paths, const Job& job, const
     for (const std::string& line : own.lines) findings.lines.push_back(board + line);
     for (const std::string& line : own.warnings) findings.warnings.push_back(board + line);
   }
+  table.release();
   if (job.data.label_column.empty() || is_of_faults(job.data)) return {};
   auto doubt = doubt_of_levels(paths, classes, job, files);
   if (!doubt) return doubt.error();
@@ -385,15 +379,17 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   if (!network) return network.error();
   if (draft.needs_normal_class)
     if (auto added = add_normal_class(paths, files, draft, *sized, findings); !added) return added;
+  TrialTable table(files);
   const auto stretch =
-      draft.is_log ? choose_stretch(paths, *sized, files) : Result<std::int64_t>(0);
+      draft.is_log ? choose_stretch(paths, *sized, table) : Result<std::int64_t>(0);
   if (!stretch) return stretch.error();
   sized->data.series.stretch_ms = *stretch;
   if (*stretch > 0)
     draft.data.push_back({"stretch", '"' + time_span_text(*stretch) + '"',
                           "hold out whole stretches of this length"});
   if (format_named(job->data.format).has_columns())
-    if (auto checked = check_tables(paths, *sized, files, findings); !checked) return checked;
+    if (auto checked = check_tables(paths, *sized, files, table, findings); !checked)
+      return checked;
   findings.lines.push_back("with these data, the network has " +
                            counted(network->dimension(), "parameter"));
   for (std::string& line : run_cost_lines(*sized, network->trained_count(), draft.is_metered))

@@ -3,11 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "agent/data/data_file.hpp"
 #include "core/base/median.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/holdout/holdout.hpp"
-#include "core/input/load.hpp"
 #include "core/predict/evaluation/quality.hpp"
 #include "core/predict/prediction_text.hpp"
 
@@ -17,9 +15,7 @@ namespace {
 
 /// The held-out samples with stretches of this length; none if the samples do not fit into them.
 std::vector<std::uint32_t> held_with(Dataset& data, std::int64_t length_ms, double share) {
-  SampleOrigins origins = data.origins();
-  origins.stretch_ms = length_ms;
-  data.set_origins(std::move(origins));
+  set_stretch(data, length_ms);
   HoldoutSplit split = split_holdout(data, share);
   // Short recordings of each class hold out nothing, and long windows reach into other stretches.
   const std::size_t unused = data.size() - split.held.size() - split.training.size();
@@ -32,29 +28,43 @@ class TestedClasses {
  public:
   explicit TestedClasses(double share) : share_(share) {}
 
+  /// For each board but the last, whose data are gone when the length is chosen.
   void add(Dataset& data) {
-    if (data.labels().empty() || data.origins().ms.empty()) return;
-    const auto name_of = [&](std::size_t sample) {
-      return name_or_number(data.notes().classes, static_cast<std::size_t>(data.labels()[sample]));
-    };
-    for (std::size_t i = 0; i < data.size(); ++i) most_ = std::max(most_, ++all_[name_of(i)]);
-    for (std::int64_t ms = kMsPerDay; ms > 0; ms = halved(ms))
-      for (const std::uint32_t i : held_with(data, ms, share_)) ++held_[ms][name_of(i)];
+    count_all(data);
+    for (std::int64_t ms = kMsPerDay; ms > 0; ms = halved(ms)) count_held(data, ms);
   }
 
   /// Halves the length until each frequent class is tested, if any length does that. A rare class
   /// is not worth it, because short stretches make the result of all classes look too good.
-  std::int64_t shortened(std::int64_t length_ms) {
-    for (std::int64_t ms = length_ms; ms > 0; ms = halved(ms))
+  std::int64_t shortened(std::int64_t length_ms, Dataset& last) {
+    count_all(last);
+    for (std::int64_t ms = length_ms; ms > 0; ms = halved(ms)) {
+      count_held(last, ms);
       if (std::ranges::all_of(all_, [&](const auto& one) {
             return is_rare(one.second, most_) || suffice(held_[ms][one.first], one.second);
           }))
         return ms;
+    }
     return length_ms;
   }
 
  private:
   using Counts = std::map<std::string, std::uint64_t>;
+
+  static bool has_classes(const Dataset& data) {
+    return !data.labels().empty() && !data.origins().ms.empty();
+  }
+  static std::string class_of(const Dataset& data, std::size_t sample) {
+    return name_or_number(data.notes().classes, static_cast<std::size_t>(data.labels()[sample]));
+  }
+  void count_all(const Dataset& data) {
+    for (std::size_t i = 0; has_classes(data) && i < data.size(); ++i)
+      most_ = std::max(most_, ++all_[class_of(data, i)]);
+  }
+  void count_held(Dataset& data, std::int64_t ms) {
+    if (!has_classes(data)) return;
+    for (const std::uint32_t i : held_with(data, ms, share_)) ++held_[ms][class_of(data, i)];
+  }
 
   static std::int64_t halved(std::int64_t ms) { return ms / 2000 * 1000; }
   /// The edge of a stretch may reach a few samples into a class.
@@ -71,20 +81,19 @@ class TestedClasses {
 }  // namespace
 
 Result<std::int64_t> choose_stretch(const std::vector<std::string>& paths, const Job& job,
-                                    const DataFiles& files) {
+                                    TrialTable& table) {
   DataSpec with_times = job.data;
   with_times.series.stretch_ms = 1;
   const double share = job.evaluate.holdout.value_or(0);
   TestedClasses classes(share);
   std::vector<std::int64_t> lengths;
   for (const std::string& path : paths) {
-    auto data = load_dataset(with_times, path, Part::Train, files, scratch_storage());
-    if (!data) return data.error();
-    const std::int64_t length = stretch_length_for(data->origins().ms);
-    lengths.push_back(held_with(*data, length, share).empty() ? 0 : length);
-    classes.add(*data);
+    if (!lengths.empty()) classes.add(table.data());
+    if (auto loaded = table.load(path, with_times); !loaded) return loaded.error();
+    const std::int64_t length = stretch_length_for(table.data().origins().ms);
+    lengths.push_back(held_with(table.data(), length, share).empty() ? 0 : length);
   }
-  return classes.shortened(median_of(std::move(lengths), Middle::Upper));
+  return classes.shortened(median_of(std::move(lengths), Middle::Upper), table.data());
 }
 
 }  // namespace signet

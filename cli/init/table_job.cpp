@@ -271,7 +271,7 @@ class TableDrafter {
   /// folded.
   bool gains_by_whitening() const {
     const auto is_complete = [&](std::size_t i) {
-      return 10 * survey_.columns[i].sorted_values().size() > 9 * survey_.rows;
+      return 10 * survey_.columns[i].known_values().size() > 9 * survey_.rows;
     };
     return !command_.faults && window() == 0 && features() > kRampedMax &&
            2 * features() <= kWhitenedMax &&

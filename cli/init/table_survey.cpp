@@ -1,10 +1,12 @@
 #include "cli/init/table_survey.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <iterator>
 #include <set>
 #include <string_view>
+#include <unordered_set>
 #include <utility>
 
 #include "core/base/error.hpp"
@@ -174,12 +176,18 @@ void parse_words(SurveyedColumn& column) {
   column.content = {.kind = CellKind::Words, .named_time = column.content.named_time};
   column.words.clear();
   std::map<std::string, double> numbers;
+  // For each spelling, the rows and the number of its word; null if the word is empty.
+  std::map<std::string_view, std::pair<std::size_t*, double>> spellings;
   for (std::size_t row = 0; row < column.cells.size(); ++row) {
-    const std::string word = plain_word(column.cells[row]);
-    if (word.empty()) continue;
-    ++column.words[word];
-    column.values[row] =
-        numbers.try_emplace(word, static_cast<double>(numbers.size())).first->second;
+    const auto [spelling, is_new] = spellings.try_emplace(column.cells[row]);
+    auto& [rows, number] = spelling->second;
+    if (const std::string word = is_new ? plain_word(column.cells[row]) : ""; !word.empty()) {
+      rows = &column.words[word];
+      number = numbers.try_emplace(word, static_cast<double>(numbers.size())).first->second;
+    }
+    if (rows == nullptr) continue;
+    ++*rows;
+    column.values[row] = number;
   }
 }
 
@@ -220,7 +228,7 @@ void parse_cells(SurveyedColumn& column) {
 /// refused as such.
 void parse_labels(SurveyedColumn& column) {
   const auto is_text = [](const std::string& cell) { return !cell.empty() && !parse_number(cell); };
-  if (std::ranges::any_of(column.cells, is_text) &&
+  if (column.content.kind != CellKind::Words && std::ranges::any_of(column.cells, is_text) &&
       !(column.has_numbers() && column.different_values() > kLabelNumbersMax))
     parse_words(column);
 }
@@ -240,10 +248,13 @@ bool is_missing_code(double code, const std::vector<std::vector<double>>& sorted
 
 /// A code among the labels stays a class.
 void find_missing_numbers(TableSurvey& survey, const SurveyedColumn* label) {
+  static constexpr std::array kCodes{-9999, -6999, -999, -200, -127};
+  const auto may_be_code = [](double value) { return value <= kCodes.back(); };
   std::vector<std::vector<double>> sorted;
   for (const SurveyedColumn& column : survey.columns)
-    if (column.has_numbers() && &column != label) sorted.push_back(column.sorted_values());
-  for (const int code : {-9999, -6999, -999, -200, -127}) {
+    if (column.has_numbers() && &column != label && std::ranges::any_of(column.values, may_be_code))
+      sorted.push_back(column.sorted_values());
+  for (const int code : kCodes) {
     if (!is_missing_code(code, sorted)) continue;
     survey.missing_codes.push_back(std::to_string(code));
     for (SurveyedColumn& column : survey.columns)
@@ -293,16 +304,23 @@ void keep_classes(TableSurvey& survey, const SurveyedColumn& label) {
 
 }  // namespace table_survey_detail
 
+std::vector<double> SurveyedColumn::known_values() const {
+  std::vector<double> known = values;
+  std::erase_if(known, [](double value) { return std::isnan(value); });
+  return known;
+}
+
 std::vector<double> SurveyedColumn::sorted_values() const {
-  std::vector<double> sorted = values;
-  std::erase_if(sorted, [](double value) { return std::isnan(value); });
+  std::vector<double> sorted = known_values();
   std::ranges::sort(sorted);
   return sorted;
 }
 
 std::size_t SurveyedColumn::different_values() const {
-  std::vector<double> sorted = sorted_values();
-  return static_cast<std::size_t>(std::unique(sorted.begin(), sorted.end()) - sorted.begin());
+  std::unordered_set<double> different;
+  for (const double value : values)
+    if (!std::isnan(value)) different.insert(value);
+  return different.size();
 }
 
 std::vector<std::string> TableSurvey::names() const {

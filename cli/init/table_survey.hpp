@@ -33,7 +33,9 @@ struct SurveyedColumn {
 
   bool is_partial() const { return !lacking_file.empty(); }
   bool has_numbers() const { return content.kind == CellKind::Numbers; }
-  /// The values that are not missing, in ascending order.
+  /// The values that are not missing.
+  std::vector<double> known_values() const;
+  /// The same in ascending order.
   std::vector<double> sorted_values() const;
   std::size_t different_values() const;
 };

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "cli/plot/recent_forecasts.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/settings/steps.hpp"
+#include "core/platform/files/data_files.hpp"
 #include "core/predict/intervals/intervals.hpp"
 
 namespace signet::plot {
@@ -37,6 +39,15 @@ class ForecastPlot final : public Plot {
       : series_(card.data.series), errors_(card.model.outputs) {
     for (std::size_t i = 0; i < card.data.target_columns.size(); ++i)
       titles_.push_back(target_title(card, i));
+  }
+
+  AnswerWatcher watch(const PlotInput& input) override {
+    coverage_ = input.coverage.value_or(kUsualCoverage);
+    collector_ = std::make_unique<ForecastCollector>(input);
+    const bool has_intervals =
+        static_cast<bool>(check_coverage(input.predictor.card(), coverage_, ""));
+    return {has_intervals ? std::optional(coverage_) : std::nullopt,
+            [this](const AnswerBatch& batch) { collector_->add(batch); }};
   }
 
   Status add(const PlotInput& input) override {
@@ -69,12 +80,15 @@ class ForecastPlot final : public Plot {
  private:
   Status add_logs(const PlotInput& input) {
     if (!input.sources || logs_.size() * titles_.size() > kPanelsMax) return {};
-    coverage_ = input.coverage.value_or(kUsualCoverage);
-    const bool has_intervals =
-        static_cast<bool>(check_coverage(input.predictor.card(), coverage_, ""));
-    auto logs = recent_forecasts(input, has_intervals ? std::optional(coverage_) : std::nullopt);
-    if (!logs) return logs.error();
-    for (RecentForecasts& log : *logs) logs_.push_back(std::move(log));
+    Status read;
+    if (!collector_) {
+      const AnswerWatcher own = watch(input);
+      read = AnswerReader(input.predictor, {own.coverage}, own.visit)
+                 .read(*input.sources, files_in_encoding(input.encoding));
+    }
+    const auto collector = std::move(collector_);
+    if (!read) return read;
+    for (RecentForecasts& log : collector->finish()) logs_.push_back(std::move(log));
     return {};
   }
 
@@ -191,6 +205,7 @@ class ForecastPlot final : public Plot {
   std::vector<OutputErrors> errors_;  // sums over the samples of all inputs
   double samples_ = 0, coverage_ = kUsualCoverage;
   std::vector<RecentForecasts> logs_;
+  std::unique_ptr<ForecastCollector> collector_;  // from watch() to add()
 };
 
 }  // namespace forecast_plot_detail

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/input/sources.hpp"
+#include "core/predict/answer_stream.hpp"
 #include "core/predict/evaluation/evaluation.hpp"
 
 namespace signet {
@@ -33,10 +34,19 @@ struct PlotInput {
   std::string encoding = {};               ///< of the sources; "": as the model says
 };
 
+/// Takes the answers of `predict` with this coverage; `visit` is empty if none are wanted.
+struct AnswerWatcher {
+  std::optional<double> coverage = {};
+  AnswerReader::Visit visit = {};
+};
+
 /// The picture of a model's result on the data of one or more boards.
 class Plot {
  public:
   virtual ~Plot() = default;
+  /// For a caller that reads input.sources anyway, so that the next add() need not. `input` must
+  /// live until then, and its evaluation may still change.
+  virtual AnswerWatcher watch(const PlotInput& /*input*/) { return {}; }
   /// Fails like stream_samples(), and has then added nothing.
   virtual Status add(const PlotInput& input) = 0;
   /// `about` names the model and the data, and `quality` is their result. Needs an input.

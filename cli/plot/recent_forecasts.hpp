@@ -32,9 +32,26 @@ struct RecentForecasts {
   }
 };
 
-/// Predicts input.sources as `predict` does, and keeps only input.newest. No log is empty. Fails
-/// like stream_samples().
-Result<std::vector<RecentForecasts>> recent_forecasts(const PlotInput& input,
-                                                      std::optional<double> coverage);
+/// Keeps the answers for input.newest from those that `predict` gives for input.sources.
+class ForecastCollector {
+ public:
+  explicit ForecastCollector(const PlotInput& input);
+
+  void add(const AnswerBatch& batch);
+  /// No log is empty.
+  std::vector<RecentForecasts> finish();
+
+ private:
+  bool admit(RecentForecasts& log, const SamplePlace& place, const Moment& at) const;
+  std::vector<float> truth_of(const AnswerBatch& batch, std::size_t sample) const;
+  void forget(RecentForecasts& log, double span, std::size_t count) const;
+
+  const PlotInput& input_;
+  const ModelCard& card_ = input_.predictor.card();
+  double last_step_;
+  std::vector<RecentForecasts> logs_;
+  LogsByGroup<RecentForecasts> groups_{input_, logs_};
+  std::size_t count_ = 0;
+};
 
 }  // namespace signet::plot

@@ -14,5 +14,8 @@ set_source_files_properties(derived/patterns.cpp derived/spectrum.cpp storage/pa
   PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
 # Every round copies its batch with functions of these files.
 set_source_files_properties(dataset.cpp whitening.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>")
+# Each night scores all rows of an anomaly job several times.
+set_source_files_properties(anomaly/baseline.cpp anomaly/usual_day.cpp
+  PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>")
 # Eigen takes as long to compile as all the rest.
 set_source_files_properties(anomaly/baseline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -19,7 +19,7 @@ add_library(signet_input STATIC
   formats/audio.cpp formats/csv.cpp formats/format.cpp formats/idx.cpp formats/images.cpp formats/npy.cpp
   media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp
   table/columns.cpp table/csv_number.cpp table/csv_reader.cpp table/csv_table.cpp table/date_order.cpp
-  table/header.cpp table/numbered_columns.cpp table/other_files.cpp table/time_joiner.cpp
+  table/header.cpp table/numbered_columns.cpp table/other_files.cpp table/piece_index.cpp table/time_joiner.cpp
   table/interval_rows.cpp table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp
   table/reading_times.cpp table/row_parser.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp)
 add_library(signet::core_input ALIAS signet_input)

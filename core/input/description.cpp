@@ -12,7 +12,7 @@
 #include "core/data/derived/logarithms.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
-#include "core/input/table/interval_table.hpp"
+#include "core/input/table/table.hpp"
 
 namespace signet {
 namespace {
@@ -107,7 +107,7 @@ std::vector<TextRow> feature_rows(const Dataset& data, const DataSpec& of_job) {
 struct Content {
   ValueRange range;
   std::size_t numbers = 0, times = 0, lines = 0;
-  std::map<std::string, std::size_t> words;
+  std::map<std::string, std::size_t, std::less<>> words;
 
   void add(std::string_view text, NumberForms& forms, std::size_t column) {
     constexpr std::size_t words_max = 1000;  // limit, because texts such as remarks may all differ
@@ -120,6 +120,8 @@ struct Content {
       ++numbers;
     } else if (is_missing(text)) {
       ++range.missing;
+    } else if (const auto known = words.find(text); known != words.end()) {
+      known->second += words.size() < words_max ? 1 : 0;
     } else if (is_value(text)) {
       ++times;
     } else if (words.size() < words_max) {
@@ -179,8 +181,10 @@ std::vector<std::string> reservations(const DataNotes& notes) {
   return lines;
 }
 
-Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& files) {
+Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& files,
+                                      std::int64_t interval_ms) {
   DataSpec spec;
+  spec.table.interval_ms = interval_ms;
   Reading reading{spec, files, {.several = sources.files.size() > 1}};
   std::map<std::string, Content> contents;
   Cells names;
@@ -188,8 +192,6 @@ Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& f
   for (const Source& source : sources.files) {
     auto bytes = ByteStream::open(source.path, files);
     if (!bytes) return bytes.error();
-    if (&source == sources.files.data())
-      if (const auto ms = interval_of_long_table(source, files)) spec.table.interval_ms = *ms;
     reading.source = source;
     const auto table = open_table(reading, *bytes);
     const auto start = table->read_start();
@@ -213,15 +215,19 @@ Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& f
   }
   std::vector<TextRow> rows;
   std::vector<std::string> word_columns;
+  bool is_wordy = false;
   for (const std::string& name : names) {
-    rows.push_back(contents[name].row(name));
-    if (rows.back()[1] == "words") word_columns.push_back(name);
+    const Content& content = contents[name];
+    rows.push_back(content.row(name));
+    if (rows.back()[1] != "words") continue;
+    word_columns.push_back(name);
+    is_wordy = is_wordy || 2 * (content.range.missing + content.times) < content.lines;
   }
   std::vector<std::string> lines = aligned(std::move(rows));
   if (broken > 0)
     lines.push_back(std::to_string(broken) + (broken == 1 ? " line has" : " lines have") +
                     " a different number of columns than the header");
-  return TablesSummary{std::move(lines), std::move(names), std::move(word_columns)};
+  return TablesSummary{std::move(lines), std::move(names), std::move(word_columns), is_wordy};
 }
 
 }  // namespace signet

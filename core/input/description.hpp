@@ -25,10 +25,13 @@ struct TablesSummary {
   std::vector<std::string> lines;
   std::vector<std::string> columns;       ///< all names, after data.rename
   std::vector<std::string> word_columns;  ///< the columns that have only words
+  bool has_words_in_most_rows = false;    ///< in one of these columns
 };
 
 /// Summary of tables without a job: the range of each column, or its words with their number of
-/// lines. The columns of a long table are its sensors. Fails like Table.
-Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& files);
+/// lines. The columns of a long table are its sensors, with the interval of
+/// interval_of_long_table(). Fails like Table.
+Result<TablesSummary> describe_tables(const Sources& sources, const DataFiles& files,
+                                      std::int64_t interval_ms);
 
 }  // namespace signet

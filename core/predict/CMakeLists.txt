@@ -12,7 +12,7 @@ add_library(signet_predict STATIC
   evaluation/worst_part.cpp
   forecasts/forecast_doubts.cpp forecasts/forecast_fallback.cpp
   forecasts/forecast_steps.cpp forecasts/lacking_known.cpp
-  intervals/held_out_errors.cpp intervals/intervals.cpp)
+  intervals/error_rows.cpp intervals/held_out_errors.cpp intervals/intervals.cpp)
 add_library(signet::predict ALIAS signet_predict)
 target_link_libraries(signet_predict
   PUBLIC signet::config signet::core_input signet::job signet::model_file signet::quality

@@ -27,6 +27,9 @@ std::string number_text(double value, int precision) {
   return std::string(digits.data(), end);
 }
 
+/// Room for the fields of a usual line.
+constexpr std::size_t kUsualFields = 12;
+
 /// A name and its value: text in quotes, or a number without.
 struct Field {
   std::string name, value;
@@ -76,6 +79,7 @@ std::vector<Series> series_of(const ModelCard& card, const PredictionFormat& for
   const std::size_t outputs = found.outputs.size() / found.samples;
   const std::size_t targets = outputs / card.data.series.steps_count();
   std::vector<Series> all;
+  all.reserve(3 * targets);
   const auto add = [&](std::string name, const std::vector<float>& values, std::size_t target) {
     all.push_back({std::move(name), std::span(values).subspan(sample * outputs + target), targets});
   };
@@ -97,6 +101,7 @@ Field target_field(const ModelCard& card, const Series& series, std::size_t step
 std::vector<Field> target_fields(const ModelCard& card, const PredictionFormat& format,
                                  const Predictions& found, std::size_t sample, std::size_t step) {
   std::vector<Field> fields;
+  fields.reserve(kUsualFields);
   for (const Series& series : series_of(card, format, found, sample))
     fields.push_back(target_field(card, series, step));
   const std::size_t targets = card.data.target_columns.size();
@@ -128,7 +133,9 @@ std::vector<Field> error_fields(const ModelCard& card, const PredictionFormat& f
   // Errors that are not finite count as above the threshold.
   const AlarmState alarm =
       found.alarms.empty() ? AlarmState{fixed, !(error <= fixed)} : found.alarms[sample];
-  std::vector<Field> fields{number_field("score", error)};
+  std::vector<Field> fields;
+  fields.reserve(kUsualFields);
+  fields.push_back(number_field("score", error));
   if (format.threshold) fields.push_back({"anomaly", alarm.is_anomaly ? "1" : "0", false});
   fields.push_back({"most_different", column_text(card, found.most_different[sample]),
                     !card.feature_names.empty()});
@@ -180,11 +187,13 @@ std::string json_line(const std::vector<Field>& fields) {
 template <typename Text>
 std::string csv_line(const std::vector<Field>& fields, Text text) {
   std::string line;
+  line.reserve(16 * fields.size());
   for (const Field& field : fields) {
     if (&field != fields.data()) line += ',';
     line += text(field);
   }
-  return line.empty() ? "\"\"\n" : line + "\n";  // Readers of CSV skip empty lines.
+  line += line.empty() ? "\"\"\n" : "\n";  // Readers of CSV skip empty lines.
+  return line;
 }
 
 std::string csv_value(const Field& field) {
@@ -200,6 +209,7 @@ Field time_field(std::string name, const std::optional<WrittenTime>& time) {
 std::vector<Field> place_fields(const ModelCard& card, const PredictionFormat& format,
                                 const SamplePlace* end, std::size_t step = 0) {
   std::vector<Field> fields;
+  fields.reserve(kUsualFields);
   if (format.file) fields.push_back({"file", *format.file, true});
   if (card.data.format == kAudioFormat)
     fields.push_back({"start_s", end != nullptr ? end->time_text : "", false});
@@ -325,12 +335,17 @@ std::vector<Field> alarm_fields(const ModelCard& card, const FaultAlarm& alarm) 
 }  // namespace prediction_text_detail
 
 std::string csv_field(std::string_view text) {
-  const bool is_number = from_text<double>(text).has_value();
+  const auto needs_quotes = [](char c) {
+    return c == ',' || c == ';' || c == '\t' || c == '"' || c == '\r' || c == '\n';
+  };
+  // These begin a formula in spreadsheets.
   const bool is_formula =
-      !is_number && text.find_first_of("=+-@\t\r") == 0;  // these begin a formula in spreadsheets
+      text.substr(0, 1).find_first_of("=+-@\t\r") == 0 && !from_text<double>(text);
+  const bool is_quoted = std::ranges::any_of(text, needs_quotes);
+  if (!is_formula && !is_quoted) return std::string(text);
   std::string field = is_formula ? "'" : "";
   for (const char c : text) field.append(c == '"' ? 2 : 1, c);
-  return text.find_first_of(",;\t\"\r\n") == std::string_view::npos ? field : '"' + field + '"';
+  return is_quoted ? '"' + field + '"' : field;
 }
 
 std::string name_or_number(const std::vector<std::string>& names, std::size_t index) {

@@ -140,8 +140,8 @@ void Predictor::normalise(const T* raw, std::size_t count) {
   const std::size_t width = card().inputs_count();
   const std::vector<float>& mean = card().normalisation.mean;
   features_.resize(count * width);
-  for (std::size_t i = 0; i < features_.size(); ++i) {
-    const std::size_t input = i % width;
+  for (std::size_t i = 0, input = 0; i < features_.size();
+       ++i, input = input + 1 < width ? input + 1 : 0) {
     auto value = static_cast<float>(raw[i]);
     if constexpr (std::is_floating_point_v<T>)  // bytes are never missing
       if (std::isnan(value)) value = entry_of(filler_, input);

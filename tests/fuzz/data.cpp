@@ -138,7 +138,11 @@ std::vector<Bytes> stream_seeds() {
 }
 
 void fuzz_npy(ByteView input) {
-  static_cast<void>(bool{parse_npy(input, "fuzz.npy")});
+  auto features = NpyFeatures::open("fuzz.npy", input.size(), {input.begin(), input.end()}, {});
+  for (bool has_more = bool{features}; has_more;) {
+    const auto block = features->next();
+    has_more = block && block->after > 0;
+  }
   static_cast<void>(bool{parse_npy_labels(input, "fuzz.npy")});
   static_cast<void>(bool{parse_npy_targets(input, "fuzz.npy")});
 }

@@ -5,6 +5,7 @@
 #include "core/data/settings/time_pattern.hpp"
 #include "core/input/description.hpp"
 #include "core/input/row_codec.hpp"
+#include "core/input/table/interval_table.hpp"
 #include "core/input/table/reading_times.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/fuzz/input.hpp"
@@ -185,7 +186,8 @@ void fuzz_csv_survey(ByteView input) {
   const DataFiles files = files_of({{"t", to_bytes(input.subspan(1))}});
   const Sources sources{{{"t"}}};
   if (std::to_integer<int>(input[0]) % 2 == 0) {
-    static_cast<void>(bool{describe_tables(sources, files)});
+    const auto interval_ms = interval_of_long_table(sources.files[0], files);
+    static_cast<void>(bool{describe_tables(sources, files, interval_ms ? *interval_ms : 0)});
   } else {
     static_cast<void>(bool{scan_readings(sources.files, DataSpec(), files, ScannedTables::Any)});
   }

@@ -11,11 +11,11 @@ benchmark_targets() { # PART OF NAME
     grep -F -- "$1" | sort
 }
 
-# Makes the paths of --json, --log, --logs, --plot and --beside absolute, because benchmarks run in another folder.
+# Makes the paths of --json, --log, --logs, --plot, --keep and --beside absolute, because benchmarks run in another folder.
 with_absolute_json() { # ARGUMENT... -> one a line
   local previous='' argument
   for argument in "$@"; do
-    if [[ $previous =~ ^--(json|log|logs|plot|beside)$ ]]; then argument=$(absolute_path "$argument"); fi
+    if [[ $previous =~ ^--(json|log|logs|plot|keep|beside)$ ]]; then argument=$(absolute_path "$argument"); fi
     printf '%s\n' "$argument"
     previous=$argument
   done
@@ -59,6 +59,13 @@ bench_month() { # ARGUMENT...
   need_packages rounds netfaults
   build_preset "$bench_preset" signet-coordinator signet signet-agent
   /usr/bin/python3 "$root/tests/bench/month.py" --build "$root/build/$bench_preset" "$@"
+}
+
+# Measures the processor time of each feature, beside a peer or a limit.
+bench_features() { # ARGUMENT...
+  need_packages rounds tables features torch
+  build_preset "$bench_preset" signet-coordinator signet signet-agent
+  /usr/bin/python3 "$root/tests/bench/features.py" --build "$root/build/$bench_preset" "$@"
 }
 
 # Measures the cost of the page of a run.
@@ -111,6 +118,7 @@ predict --rows 20 --old 2000
 rounds --dimensions 10000 --seconds 0.2 --repeats 1 --peer --keys --json REPORT
 large --parameters 100000 --rounds 20 --json REPORT
 nights --megabytes 10 --sounds 40 --days 10 --json REPORT
+features --sizes 0.05 --only start/|/long|/npy|/anomalies|private|carry|dense10k$ --json REPORT
 page --seconds 1 --repeats 1 --starts 1 --json REPORT
 fleet --agents 20 --dimension 10000 --seconds 1 --quick --json REPORT
 QUICK
@@ -156,7 +164,7 @@ run_benchmarks() { # [--preset P] [NAME [ARGUMENT...]]
   grep -q '^benchmark_DIR:PATH=.*NOTFOUND' "$root/build/$bench_preset/CMakeCache.txt" &&
     quietly "configuring $bench_preset" "$root/build/$bench_preset.configure.log" run_in_root cmake --preset "$bench_preset"
   case $name in
-    rounds | fleet | large | month | nights | page | table | gradients | predict | quick)
+    rounds | fleet | large | month | nights | features | page | table | gradients | predict | quick)
       "bench_$name" "${arguments[@]}"
       return
       ;;

@@ -64,6 +64,7 @@ demo  dataset-fashion-mnist    what the demo trains on: 70,000 images
 bench libbenchmark-dev         benchmarks
 rounds python3                 starts the processes of the benchmark of rounds
 tables python3-pandas          reads the table of a benchmark for comparison
+features python3-pil           writes the photos of a benchmark, and reads them for comparison
 broker mosquitto               the benchmark of predictions publishes there
 broker mosquitto-clients       receives its messages
 peer  python3-zmq              the vote that the benchmark of rounds is compared with

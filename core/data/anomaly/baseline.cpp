@@ -1,6 +1,7 @@
 #include "core/data/anomaly/baseline.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <functional>
 #include <utility>
@@ -31,6 +32,22 @@ std::vector<float> weighted(const std::vector<double>& factors, double term_mean
   return scaled;
 }
 
+/// Whitens `away` with `Rows` rows of a square matrix. Adds the squares of the results to `sum`,
+/// and the rows times their results to `parts`. Several rows at once are faster, and round alike.
+template <std::size_t Rows>
+void add_whitened(const float* rows, std::span<const double> away, double* __restrict parts,
+                  double& sum) {
+  const std::size_t size = away.size();
+  std::array<double, Rows> white{};
+  for (std::size_t i = 0; i < size; ++i)
+    for (std::size_t row = 0; row < Rows; ++row)
+      white[row] += double{rows[row * size + i]} * away[i];
+  for (std::size_t i = 0; i < size; ++i)
+    for (std::size_t row = 0; row < Rows; ++row)
+      parts[i] += double{rows[row * size + i]} * white[row];
+  for (const double each : white) sum += each * each;
+}
+
 }  // namespace baseline_detail
 
 double Baseline::score(std::span<const float> inputs, std::span<const float> outputs,
@@ -39,18 +56,24 @@ double Baseline::score(std::span<const float> inputs, std::span<const float> out
   inputs = std::span(unusual).first(inputs.size());
   outputs = std::span(unusual).last(outputs.size());
   double sum = 0;
-  const auto away = [&](std::size_t i) { return double{inputs[i]} - double{mean[i]}; };
-  std::ranges::fill(parts, 0);
-  const float* row = whitening.data();
-  for (const std::vector<std::size_t>& block : blocks)
-    for (std::size_t rows = 0; rows < block.size(); ++rows, row += block.size()) {
-      double white = 0;
-      for (std::size_t i = 0; i < block.size(); ++i) white += double{row[i]} * away(block[i]);
-      for (std::size_t i = 0; i < block.size(); ++i) parts[block[i]] += double{row[i]} * white;
-      sum += white * white;
-    }
+  std::vector<double> memory(2 * mean.size());
+  const float* matrix = whitening.data();
+  for (const std::vector<std::size_t>& block : blocks) {
+    constexpr std::size_t kRows = 4;
+    const std::size_t size = block.size();
+    const std::span away = std::span(memory).first(size), own = std::span(memory).last(size);
+    for (std::size_t i = 0; i < size; ++i)
+      away[i] = double{inputs[block[i]]} - double{mean[block[i]]};
+    std::ranges::fill(own, 0);
+    std::size_t row = 0;
+    for (; row + kRows <= size; row += kRows)
+      baseline_detail::add_whitened<kRows>(matrix + row * size, away, own.data(), sum);
+    for (; row < size; ++row)
+      baseline_detail::add_whitened<1>(matrix + row * size, away, own.data(), sum);
+    for (std::size_t i = 0; i < size; ++i) parts[block[i]] = own[i] * away[i];
+    matrix += size * size;
+  }
   for (std::size_t i = 0; i < mean.size(); ++i) {
-    parts[i] *= away(i);
     const double error =
         (double{outputs[i]} - double{inputs[i]} - double{error_mean[i]}) * double{error_scale[i]};
     sum += error * error;

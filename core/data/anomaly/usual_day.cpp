@@ -34,17 +34,20 @@ DayClock::DayClock(const std::vector<std::string>& names, const Normalisation& n
 }
 
 std::size_t DayClock::slot_of(std::span<const float> sample) const {
-  std::vector<float> scores = offsets;
-  auto weight = weights.begin();
-  for (float& score : scores)
-    for (const std::size_t input : inputs) score += *weight++ * sample[input];
+  std::array<float, kDaySlots> scores{};
+  std::ranges::copy(offsets, scores.begin());
+  for (std::size_t i = 0; i < inputs.size(); ++i) {
+    const float value = sample[inputs[i]];
+    for (std::size_t slot = 0; slot < kDaySlots; ++slot)
+      scores[slot] += weights[slot * inputs.size() + i] * value;
+  }
   return static_cast<std::size_t>(std::ranges::max_element(scores) - scores.begin());
 }
 
 std::vector<float> UsualDay::unusual(std::span<const float> inputs,
                                      std::span<const float> outputs) const {
-  std::vector<float> both(inputs.begin(), inputs.end());
-  both.insert(both.end(), outputs.begin(), outputs.end());
+  std::vector<float> both(inputs.size() + outputs.size());
+  std::ranges::copy(outputs, std::ranges::copy(inputs, both.begin()).out);
   if (values.empty()) return both;
   const float* usual = &values[clock.slot_of(inputs) * both.size()];
   for (float& value : both) value -= *usual++;

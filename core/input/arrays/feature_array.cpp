@@ -94,7 +94,7 @@ void put_channels_first(std::span<const std::size_t> input, FeatureArray& array)
 }
 
 Status accept_values(Reading& reading, const std::string& file, std::span<float> values,
-                     std::size_t width) {
+                     std::size_t width, std::size_t first) {
   for (std::size_t i = 0; i < values.size(); ++i) {
     if (!std::isinf(values[i])) continue;
     if (has_independent_rows(reading.spec)) {
@@ -104,10 +104,16 @@ Status accept_values(Reading& reading, const std::string& file, std::span<float>
     }
     return error_in({file}, ErrorKind::Malformed,
                     "value " + std::to_string(i % width) + " of sample " +
-                        std::to_string(i / width) + " is infinite or above 3.4e38",
+                        std::to_string(first + i / width) + " is infinite or above 3.4e38",
                     "replace it or leave the sample out", Cause::NotFinite);
   }
   return {};
+}
+
+Status accept_values(Reading& reading, const std::string& file, FeatureArray& array) {
+  auto* floats = std::get_if<std::vector<float>>(&array.values);
+  if (floats == nullptr) return {};
+  return accept_values(reading, file, *floats, floats->size() / array.shape[0], array.before);
 }
 
 std::int64_t largest_label(std::size_t classes) {
@@ -162,24 +168,23 @@ Result<std::string> file_beside(const std::string& path, const std::string& own,
 Status begin_array(Reading& reading, const std::string& file, FeatureArray& array, RowSink& sink) {
   const auto shape = sample_shape_for(file, array.shape, {});
   if (!shape) return shape.error();
-  if (auto* floats = std::get_if<std::vector<float>>(&array.values))
-    if (auto finite = accept_values(reading, file, *floats, floats->size() / array.shape[0]);
-        !finite)
-      return finite;
-  return sink.begin({file, *shape, {}, array.shape[0]});
+  if (auto finite = accept_values(reading, file, array); !finite) return finite;
+  return sink.begin({file, *shape, {}, array.file_samples()});
 }
 
 Status add_array(const FeatureArray& array, std::span<const std::int32_t> labels,
                  std::span<const float> targets, RowSink& sink) {
-  const std::size_t samples = array.shape[0];
+  const std::size_t samples = array.shape[0], targets_count = targets.size() / array.file_samples();
+  const std::size_t width =
+      std::visit([](const auto& all) { return all.size(); }, array.values) / samples;
   for (std::size_t i = 0; i < samples; ++i) {
-    const auto part = [&](auto all) {
-      return all.subspan(i * (all.size() / samples), all.size() / samples);
+    const auto features = [&](const auto& all) {
+      return FeatureView(std::span(all).subspan(i * width, width));
     };
-    InputRow row{i + 1,
-                 std::visit([&](const auto& all) { return FeatureView(part(std::span(all))); },
-                            array.values),
-                 part(targets), labels.empty() ? -1 : labels[i]};
+    const std::size_t sample = array.before + i;
+    InputRow row{sample + 1, std::visit(features, array.values),
+                 targets.subspan(sample * targets_count, targets_count),
+                 labels.empty() ? -1 : labels[sample]};
     if (auto added = sink.add(row); !added) return added;
   }
   return {};

@@ -13,11 +13,14 @@
 
 namespace signet {
 
-/// The contents of a file of samples. `shape` is [samples, ...]; the values follow row by row.
-/// Bytes stay bytes, all other types become float.
+/// The samples of a file, or a block of them. `shape` is [samples, ...]; the values follow row by
+/// row. Bytes stay bytes, all other types become float.
 struct FeatureArray {
   std::vector<std::size_t> shape;
   std::variant<std::vector<std::uint8_t>, std::vector<float>> values;
+  std::size_t before = 0, after = 0;  ///< the file's samples in other blocks
+
+  std::size_t file_samples() const { return before + shape[0] + after; }
 };
 
 /// Checks the length of a file against its header, before memory is allocated for the values. Fails
@@ -37,9 +40,12 @@ Result<std::vector<std::size_t>> sample_shape_for(const std::string& file,
 void put_channels_first(std::span<const std::size_t> input, FeatureArray& array);
 
 /// Fails with Malformed at the first infinite value, naming its sample and position; `width` is the
-/// number of values per sample. With independent rows, such values become missing ones.
+/// number of values per sample, and `first` the number of the first sample. With independent rows,
+/// such values become missing ones.
 Status accept_values(Reading& reading, const std::string& file, std::span<float> values,
-                     std::size_t width);
+                     std::size_t width, std::size_t first = 0);
+/// The same for an array that has samples.
+Status accept_values(Reading& reading, const std::string& file, FeatureArray& array);
 
 /// The largest label for `classes` classes that a 32-bit label can hold; `classes` must be above 0.
 std::int64_t largest_label(std::size_t classes);
@@ -62,9 +68,10 @@ Error count_mismatch(const std::string& file, std::size_t count, const char* wha
 Result<std::string> file_beside(const std::string& path, const std::string& own,
                                 const std::string& other);
 
-/// Checks an array and calls sink.begin(). Fails like accept_values().
+/// Checks the first block and calls sink.begin(). Fails like accept_values().
 Status begin_array(Reading& reading, const std::string& file, FeatureArray& array, RowSink& sink);
-/// Passes its samples on. `labels` and `targets` are empty, or have entries for all samples.
+/// Passes its samples on. `labels` and `targets` are empty, or have entries for all samples of the
+/// file.
 Status add_array(const FeatureArray& array, std::span<const std::int32_t> labels,
                  std::span<const float> targets, RowSink& sink);
 

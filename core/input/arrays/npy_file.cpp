@@ -166,7 +166,14 @@ Result<std::string_view> npy_header_text(ByteView bytes, const std::string& file
   return all.substr(start, length);
 }
 
-Result<NpyFile> open_npy(ByteView bytes, const std::string& file) {
+const NpyType* npy_type_of(const NpyHeader& header) {
+  for (const NpyType& type : kNpyTypes)
+    if (type.name == header.type) return &type;
+  return nullptr;
+}
+
+/// `bytes` may be only the start of a file of `size` bytes.
+Result<NpyFile> open_npy(ByteView bytes, std::size_t size, const std::string& file) {
   const auto text = npy_header_text(bytes, file);
   if (!text) return text.error();
   auto header = read_npy_header(*text);
@@ -174,38 +181,87 @@ Result<NpyFile> open_npy(ByteView bytes, const std::string& file) {
     return error_in({file}, ErrorKind::Malformed,
                     "its header " + quoted_text(*text) + " cannot be read",
                     "write it again with numpy.save");
-  const auto type = std::find_if(kNpyTypes.begin(), kNpyTypes.end(),
-                                 [&](const NpyType& t) { return t.name == header->type; });
-  if (type == kNpyTypes.end())
+  const NpyType* const type = npy_type_of(*header);
+  if (type == nullptr)
     return error_in({file}, ErrorKind::Mismatch,
                     "its numbers have the unsupported type " + quoted_text(header->type),
                     "save them as floats (f2 to f8), integers (i1 to i8, u1 to u8) or booleans "
                     "(b1), for example with astype('float32')");
   const auto start = static_cast<std::size_t>(
       reinterpret_cast<const std::byte*>(text->data() + text->size()) - bytes.data());
-  if (auto fits = check_file_size(file, bytes.size(), start, header->shape, type->width); !fits)
+  if (auto fits = check_file_size(file, size, start, header->shape, type->width); !fits)
     return fits.error();
-  return NpyFile{*std::move(header), &*type, bytes.subspan(start)};
+  return NpyFile{*std::move(header), type, bytes.subspan(start)};
 }
 
 }  // namespace
 
-Result<FeatureArray> parse_npy(ByteView bytes, const std::string& file) {
-  auto npy = open_npy(bytes, file);
-  if (!npy) return npy.error();
-  FeatureArray array;
-  if (npy->type->name == "u1") {
-    array.values = convert_numbers<std::uint8_t, std::uint8_t>(npy->data, npy->header);
-  } else {
-    array.values = npy->type->to_floats(npy->data, npy->header);
+Result<NpyFeatures> NpyFeatures::open(std::string file, std::size_t size, Bytes start,
+                                      ReadMore more) {
+  NpyFeatures features;
+  features.file_ = std::move(file);
+  features.more_ = std::move(more);
+  features.size_ = size;
+  features.read_ = start.size();
+  features.bytes_ = std::move(start);
+  const auto lacks_header = [&] {
+    const auto text = npy_header_text(features.bytes_, features.file_);
+    return !text && text.error().cause == Cause::Truncated;
+  };
+  for (std::size_t count = 128; features.read_ < features.size_; count = 2 * features.read_) {
+    if (auto filled = features.fill(count); !filled) return filled.error();
+    if (!lacks_header()) break;
   }
-  array.shape = std::move(npy->header.shape);
+  auto npy = open_npy(features.bytes_, features.size_, features.file_);
+  if (!npy) return npy.error();
+  features.header_ = std::move(npy->header);
+  features.used_ = features.bytes_.size() - npy->data.size();
+  features.data_bytes_ = features.size_ - features.used_;
+  return features;
+}
+
+Status NpyFeatures::fill(std::size_t count) {
+  if (bytes_.size() - used_ >= count) return {};
+  bytes_.erase(bytes_.begin(),
+               bytes_.begin() + static_cast<std::ptrdiff_t>(std::exchange(used_, 0)));
+  bytes_.reserve(std::min(count, size_));
+  while (bytes_.size() < count && read_ < size_) {
+    const auto piece = more_();
+    if (!piece) return piece.error();
+    bytes_.insert(bytes_.end(), piece->begin(), piece->end());
+    read_ += piece->size();
+    if (piece->empty() || read_ > size_) size_ = read_;
+  }
+  return {};
+}
+
+Result<FeatureArray> NpyFeatures::next() {
+  constexpr std::size_t kBlockBytes = std::size_t{1} << 16;
+  FeatureArray array{header_.shape, {}, samples_done_};
+  std::size_t bytes = data_bytes_;
+  if (!header_.fortran_order && !array.shape.empty() && bytes > 0) {
+    const std::size_t sample_bytes = bytes / array.shape[0], left = array.shape[0] - samples_done_;
+    samples_done_ += array.shape[0] = std::min(left, kBlockBytes / sample_bytes + 1);
+    array.after = left - array.shape[0];
+    bytes = array.shape[0] * sample_bytes;
+  }
+  if (auto filled = fill(bytes); !filled) return filled.error();
+  if (bytes_.size() - used_ < bytes)
+    return error_in({file_}, ErrorKind::Malformed, "became shorter while it was read",
+                    "write it under another name, and then rename it", Cause::Truncated);
+  const ByteView data = ByteView(bytes_).subspan(std::exchange(used_, used_ + bytes), bytes);
+  if (header_.type == "u1") {
+    array.values = convert_numbers<std::uint8_t, std::uint8_t>(data, header_);
+  } else {
+    array.values = npy_type_of(header_)->to_floats(data, header_);
+  }
+  if (array.after == 0) bytes_ = Bytes();
   return array;
 }
 
 Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::string& file,
                                                    bool skips_fractions) {
-  const auto npy = open_npy(bytes, file);
+  const auto npy = open_npy(bytes, bytes.size(), file);
   if (!npy) return npy.error();
   const std::vector<std::size_t>& shape = npy->header.shape;
   if (shape.empty() || element_count(std::span(shape).subspan(1)) != std::size_t{1})
@@ -230,7 +286,7 @@ Result<std::vector<std::int64_t>> parse_npy_labels(ByteView bytes, const std::st
 }
 
 Result<TargetArray> parse_npy_targets(ByteView bytes, const std::string& file) {
-  auto npy = open_npy(bytes, file);
+  auto npy = open_npy(bytes, bytes.size(), file);
   if (!npy) return npy.error();
   auto values = npy->type->to_floats(npy->data, npy->header);
   return TargetArray{std::move(npy->header.shape), std::move(values)};

@@ -30,7 +30,7 @@ class Week {
 
   /// The reading that is nearest to `ms`, if it is at most half an interval away; else NaN.
   float at(std::int64_t ms) const {
-    auto nearest = std::ranges::lower_bound(readings_, ms, {}, &Reading::ms);
+    auto nearest = first_from(ms);
     if (nearest != readings_.begin() &&
         (nearest == readings_.end() || ms - (nearest - 1)->ms <= nearest->ms - ms))
       --nearest;
@@ -54,6 +54,17 @@ class Week {
     std::int64_t ms;
     float value;
   };
+
+  /// The first reading that is not before `ms`. In a log without gaps, it needs no search.
+  std::deque<Reading>::const_iterator first_from(std::int64_t ms) const {
+    if (readings_.empty() || ms <= readings_.front().ms) return readings_.begin();
+    if (const std::int64_t back = (readings_.back().ms - ms) / interval_ms_;
+        back >= 0 && back + 1 < std::ssize(readings_)) {
+      const auto guess = readings_.end() - static_cast<std::ptrdiff_t>(back + 1);
+      if (guess->ms >= ms && std::prev(guess)->ms < ms) return guess;
+    }
+    return std::ranges::lower_bound(readings_, ms, {}, &Reading::ms);
+  }
 
   std::int64_t interval_ms_;
   std::deque<Reading> readings_;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <optional>
 
 #include "core/input/derived/deriver.hpp"
 
@@ -20,39 +21,66 @@ class Running final : public DerivedInputs {
     rows_.resize(std::min(rows_.size(), kept * row.size()));
     rows_.insert(rows_.begin(), row.begin(), row.end());
     if (!place.ends_sample) return false;
+    sums_.assign((row.size() + kLanes - 1) / kLanes, std::nullopt);
     for (std::size_t i = 0; i < inputs_.size(); ++i) {
       const auto [column, kind] = inputs_[i];
-      if (kind == RunningInput::Kind::Step) {
-        inputs[i] =
-            static_cast<float>(std::min(std::sqrt(mean_of(column, row.size(), true)), kLargest));
-      } else if (kind == RunningInput::Kind::Mean || std::isnan(row[column])) {
-        inputs[i] = static_cast<float>(mean_of(column, row.size(), false));
-      } else {
+      if (kind == RunningInput::Kind::Last && !std::isnan(row[column])) {
         inputs[i] = row[column];
+        continue;
       }
+      std::optional<Sums>& sums = sums_[column / kLanes];
+      if (!sums) sums = sums_from(column - column % kLanes, row.size());
+      inputs[i] =
+          static_cast<float>(kind == RunningInput::Kind::Step
+                                 ? std::min(std::sqrt(sums->steps.mean(column % kLanes)), kLargest)
+                                 : sums->values.mean(column % kLanes));
     }
     return true;
   }
 
  private:
   static constexpr double kLargest = std::numeric_limits<float>::max();
+  /// Neighbouring columns are added up together, each in the order of its rows.
+  static constexpr std::size_t kLanes = 2;
+  using Lanes = double __attribute__((vector_size(kLanes * sizeof(double))));
 
-  /// The weighted mean of the values or of the squared steps; NaN if there are none.
-  double mean_of(std::size_t column, std::size_t width, bool of_steps) const {
-    double sum = 0, weights = 0;
-    const std::size_t end = rows_.size() - (of_steps ? width : 0);
-    for (std::size_t at = column, back = 0; at < end; at += width, ++back) {
-      const double value = double{rows_[at]} - (of_steps ? double{rows_[at + width]} : 0);
-      if (std::isnan(value)) continue;
-      sum += weights_[back] * (of_steps ? value * value : value);
-      weights += weights_[back];
+  struct WeightedSum {
+    Lanes sum = {}, weights = {};
+
+    /// Leaves out NaN.
+    void add(Lanes terms, Lanes weight) {
+      const auto is_number = terms >= -std::numeric_limits<double>::infinity();
+      sum += is_number ? weight * terms : Lanes{};
+      weights += is_number ? weight : Lanes{};
     }
-    return weights > 0 ? sum / weights : std::nan("");
+    /// NaN if there are no terms.
+    double mean(std::size_t lane) const {
+      return weights[lane] > 0 ? sum[lane] / weights[lane] : std::nan("");
+    }
+  };
+  struct Sums {
+    WeightedSum values, steps;  ///< the steps are squared
+  };
+
+  Sums sums_from(std::size_t column, std::size_t width) const {
+    const std::size_t second = column + 1 < width ? 1 : 0;
+    Sums sums;
+    Lanes later = {NAN, NAN}, later_weight = {};
+    for (std::size_t at = column, back = 0; at < rows_.size(); at += width, ++back) {
+      const Lanes values = {double{rows_[at]}, double{rows_[at + second]}};
+      const Lanes weight = {weights_[back], weights_[back]};
+      sums.values.add(values, weight);
+      sums.steps.add((later - values) * (later - values), later_weight);
+      later = values;
+      later_weight = weight;
+    }
+    return sums;
   }
 
   std::vector<RunningInput> inputs_;
   std::vector<double> weights_;
-  std::vector<float> rows_;  // of the window since the last gap, the last one first
+  std::vector<float> rows_;                // of the window since the last gap, the last one first
+  std::vector<std::optional<Sums>> sums_;  // of this window, for each kLanes columns
 };
 
 }  // namespace

@@ -27,17 +27,22 @@ class NpyArrays {
     if (part == Part::Evaluation) parts_ = {"test", ""};
   }
 
-  Result<NamedBytes> features(ByteStream& bytes) {
-    path_ = bytes.name();
+  /// `bytes` must outlive the result. `name` gets that of the array.
+  Result<NpyFeatures> features(ByteStream& bytes, std::string& name) {
+    name = path_ = bytes.name();
     const bool is_archive = bytes.start().starts_with("PK") || path_.ends_with(".npz");
+    // The length must be checked against the header first, and only a plain file states it.
+    if (const std::uint64_t size = bytes.is_compressed() ? 0 : bytes.expected();
+        !is_archive && size > 0 && std::in_range<std::size_t>(size))
+      return NpyFeatures::open(name, static_cast<std::size_t>(size), {},
+                               [&bytes] { return bytes.next(); });
     auto all = bytes.rest();
     if (!all) return all.error();
-    if (!is_archive) return NamedBytes{path_, *std::move(all)};
-    archive_ = *std::move(all);
-    auto entries = read_zip(archive_, path_);
-    if (!entries) return entries.error();
-    entries_ = *std::move(entries);
-    return find({"features", "x", "data"});
+    auto array = is_archive ? features_in(*std::move(all)) : NamedBytes{path_, *std::move(all)};
+    if (!array) return array.error();
+    name = array->name;
+    const std::size_t size = array->bytes.size();
+    return NpyFeatures::open(name, size, std::move(array->bytes), {});
   }
 
   /// `names` are the usual name of an array, and its alternatives in archives.
@@ -50,6 +55,14 @@ class NpyArrays {
   }
 
  private:
+  Result<NamedBytes> features_in(Bytes archive) {
+    archive_ = std::move(archive);
+    auto entries = read_zip(archive_, path_);
+    if (!entries) return entries.error();
+    entries_ = *std::move(entries);
+    return find({"features", "x", "data"});
+  }
+
   const ZipEntry* entry_of(const std::string& part, const std::vector<std::string>& names) const {
     for (const ZipEntry& entry : entries_) {
       const std::string own = lower_case(entry.name);
@@ -106,26 +119,55 @@ Result<std::vector<float>> npy_targets(Reading& reading, NpyArrays& arrays,
   return std::move(targets->values);
 }
 
-Status read_npy(Reading& reading, const Source& source, ByteStream& bytes, RowSink& sink) {
+/// Those of all samples; both are empty if no answers are read.
+struct NpyAnswers {
+  std::vector<std::int32_t> labels = {};
+  std::vector<float> targets = {};
+};
+
+Result<NpyAnswers> npy_answers(Reading& reading, NpyArrays& arrays, const std::string& features,
+                               std::size_t samples) {
   const DataSpec& spec = reading.spec;
-  NpyArrays arrays(reading.files, source.part);
-  auto file = arrays.features(bytes);
-  auto array = file ? parse_npy(std::exchange(file->bytes, {}), file->name) : file.error();
-  if (!array) return array.error();
-  if (spec.channels_last && !spec.series.windows()) put_channels_first(spec.input, *array);
-  if (auto begun = begin_array(reading, file->name, *array, sink); !begun) return begun;
-  if (!reading.options.answers) return add_array(*array, {}, {}, sink);
-  const std::size_t samples = array->shape[0];
+  if (!reading.options.answers) return NpyAnswers();
   if (spec.classes == 0) {
-    const auto targets = npy_targets(reading, arrays, file->name, samples);
-    return targets ? add_array(*array, {}, *targets, sink) : targets.error();
+    auto targets = npy_targets(reading, arrays, features, samples);
+    if (!targets) return targets.error();
+    return NpyAnswers{.targets = *std::move(targets)};
   }
   const auto other = arrays.find({"labels", "y", "label"});
   if (!other) return other.error();
-  const auto labels =
+  auto labels =
       checked_labels(spec, parse_npy_labels(other->bytes, other->name, has_independent_rows(spec)),
-                     other->name, file->name, samples);
-  return labels ? add_array(*array, *labels, {}, sink) : labels.error();
+                     other->name, features, samples);
+  if (!labels) return labels.error();
+  return NpyAnswers{*std::move(labels)};
+}
+
+Status read_npy(Reading& reading, const Source& source, ByteStream& bytes, RowSink& sink) {
+  const DataSpec& spec = reading.spec;
+  NpyArrays arrays(reading.files, source.part);
+  std::string name;
+  auto features = arrays.features(bytes, name);
+  if (!features) return features.error();
+  const auto next_block = [&] {
+    auto block = features->next();
+    if (block && spec.channels_last && !spec.series.windows())
+      put_channels_first(spec.input, *block);
+    return block;
+  };
+  auto block = next_block();
+  if (!block) return block.error();
+  if (auto begun = begin_array(reading, name, *block, sink); !begun) return begun;
+  const auto answers = npy_answers(reading, arrays, name, block->file_samples());
+  if (!answers) return answers.error();
+  while (true) {
+    if (auto added = add_array(*block, answers->labels, answers->targets, sink);
+        !added || block->after == 0)
+      return added;
+    block = next_block();
+    if (!block) return block.error();
+    if (auto finite = accept_values(reading, name, *block); !finite) return finite;
+  }
 }
 
 bool is_npy(std::string_view start) {

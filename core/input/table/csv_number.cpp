@@ -16,10 +16,26 @@
 namespace signet {
 namespace {
 
-constexpr std::string_view kDigits = "0123456789";
-
 bool is_digit(char c) {
   return c >= '0' && c <= '9';
+}
+
+bool is_separator(char c) {
+  return c == ',' || c == '.';
+}
+
+/// The end of the last character that passes `test`; 0 if there is none. find_last_of() would call
+/// a function for each character.
+template <typename Test>
+std::size_t end_of_last(std::string_view text, Test test) {
+  return static_cast<std::size_t>(text.rend() - std::find_if(text.rbegin(), text.rend(), test));
+}
+
+/// A quick test for most dates and times, which are expensive to refuse as numbers.
+bool has_mark_of_time(std::string_view text) {
+  return std::ranges::adjacent_find(text, [](char c, char next) {
+           return is_digit(c) && (next == '-' || next == ':' || next == '/');
+         }) != text.end();
 }
 
 char lower(char c) {
@@ -84,7 +100,7 @@ std::optional<double> parse_written(std::string_view field) {
   if (equals_any_case(field, "true")) return 1;
   if (equals_any_case(field, "false")) return 0;
   constexpr std::size_t length_max = 64;
-  if (field.size() > length_max || field.find_first_of(kDigits) == std::string_view::npos)
+  if (field.size() > length_max || std::ranges::none_of(field, is_digit) || has_mark_of_time(field))
     return std::nullopt;
   std::string text(field);
   replace_all(text, "\xE2\x88\x92", "-");  // minus sign U+2212
@@ -113,7 +129,8 @@ struct DigitGroups {
 DigitGroups groups_of(std::string_view text) {
   DigitGroups groups;
   for (std::size_t i = 0; i < groups.lengths.size(); ++i) {
-    groups.lengths[i] = std::min(text.find_first_not_of(kDigits), text.size());
+    groups.lengths[i] =
+        static_cast<std::size_t>(std::ranges::find_if_not(text, is_digit) - text.begin());
     text.remove_prefix(groups.lengths[i]);
     groups.rest = text;
     if (groups.lengths[i] == 0 || text.empty()) break;
@@ -179,9 +196,9 @@ std::optional<Quantity> split_unit(std::string_view text) {
     return parse_number(rest) ? Quantity{rest, text.substr(0, equals + 1)} : split_unit(rest);
   }
   // Only the end of a unit may be a digit, as in m3.
-  const std::size_t letter = text.find_last_not_of("23");
-  if (letter == std::string_view::npos || text.starts_with("0x")) return std::nullopt;
-  const std::size_t end = text.find_last_of(kDigits, letter) + 1;
+  const std::size_t letters_end = end_of_last(text, [](char c) { return c != '2' && c != '3'; });
+  if (letters_end == 0 || text.starts_with("0x")) return std::nullopt;
+  const std::size_t end = end_of_last(text.substr(0, letters_end), is_digit);
   const Quantity quantity{text.substr(0, end), trimmed(text.substr(end))};
   const std::string_view unit = quantity.unit;
   if (end == 0 || unit.empty() || unit.size() > unit_bytes_max) return std::nullopt;
@@ -211,14 +228,14 @@ std::optional<double> unit_factor(std::string_view from, std::string_view to) {
 }
 
 bool is_missing(std::string_view text) {
-  constexpr std::array words = {"na",      "nan",     "null",    "none",    "n/a",     "#n/a",
-                                "#na",     "?",       "-",       "--",      "<na>",    "nat",
-                                "-nan",    "nil",     "(null)",  "\\n",     "missing", "#value!",
-                                "#div/0!", "#ref!",   "#num!",   "#name?",  "#null!",  "#n/a n/a",
-                                "1.#ind",  "-1.#ind", "1.#qnan", "-1.#qnan"};
+  static constexpr auto words = std::to_array<std::string_view>(
+      {"na",     "nan",    "null",     "none",    "n/a",     "#n/a",    "#na",
+       "?",      "-",      "--",       "<na>",    "nat",     "-nan",    "nil",
+       "(null)", "\\n",    "missing",  "#value!", "#div/0!", "#ref!",   "#num!",
+       "#name?", "#null!", "#n/a n/a", "1.#ind",  "-1.#ind", "1.#qnan", "-1.#qnan"});
   if (text.empty()) return true;
-  return text.size() <= 8 &&
-         std::ranges::any_of(words, [&](const char* word) { return equals_any_case(text, word); });
+  return text.size() <= 8 && !is_digit(text.back()) &&
+         std::ranges::any_of(words, [&](auto word) { return equals_any_case(text, word); });
 }
 
 MissingCodes::MissingCodes(const std::vector<std::string>& codes) {
@@ -246,9 +263,8 @@ NumberForms::NumberForms(const TableStart& start, bool independent_rows)
 }
 
 void NumberForms::preview(std::string_view field, std::size_t column) {
-  const std::size_t first = field.find_first_of(",.");
-  if (first != field.find_last_of(",.") && (parse_number(field) || split_unit(field)))
-    thousands_.emplace(column, field[first]);
+  if (std::ranges::count_if(field, is_separator) > 1 && (parse_number(field) || split_unit(field)))
+    thousands_.emplace(column, *std::ranges::find_if(field, is_separator));
 }
 
 std::optional<double> NumberForms::parse(std::string_view field, std::size_t line,
@@ -267,11 +283,14 @@ std::optional<double> NumberForms::parse(std::string_view field, std::size_t lin
     return static_cast<std::size_t>(at - first);
   };
   if (field.size() <= powers.size() && take_digits() > 0) {
-    if (at != end && *at == '.') ++at;
+    const bool has_comma = at != end && *at == ',';
+    if (at != end && is_separator(*at)) ++at;
     const std::size_t decimals = take_digits();
     if (at == end) {
       const double value = static_cast<double>(digits) / powers[decimals] * (negative ? -1 : 1);
-      const bool is_new = decimals > 0 && (!point_ || (decimals == 3 && !either_point_));
+      const bool is_new = has_comma
+                              ? !comma_ || decimals == 3
+                              : decimals > 0 && (!point_ || (decimals == 3 && !either_point_));
       return is_new ? add(field, line, column, value) : value;
     }
   }
@@ -285,7 +304,7 @@ double NumberForms::add(std::string_view field, std::size_t line, std::size_t co
     if (!first) first = {std::string(field), judged_line_ = line};
     return value;
   };
-  const std::size_t last = field.find_last_of(",.");
+  const std::size_t last = end_of_last(field, is_separator) - 1;
   if (last == std::string_view::npos) return value;
   const bool is_comma = field[last] == ',';
   if (!is_either(field, field[last])) {

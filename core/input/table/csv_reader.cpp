@@ -54,7 +54,10 @@ char find_separator(std::string_view text) {
   char found = comma != std::string_view::npos && begins_milliseconds(text, comma) ? '\t' : ',';
   std::size_t best = 0;
   for (const char separator : {'\t', ';', ',', '|'})
-    if (const std::size_t lines = lines_separated_by(separator, text); lines > best) {
+    if (const std::size_t lines = text.find(separator) == std::string_view::npos
+                                      ? 0
+                                      : lines_separated_by(separator, text);
+        lines > best) {
       best = lines;
       found = separator;
     }
@@ -92,7 +95,19 @@ Error CsvReader::too_large(const CsvRecord& record) const {
                     "remove the line, or check that the file is a table");
 }
 
+void CsvReader::skip_to(const CsvBookmark& mark) {
+  if (mark.position > position()) skips_to_ = mark;
+}
+
 Result<bool> CsvReader::next(CsvRecord& record) {
+  if (skips_to_) {
+    at_ = static_cast<std::size_t>(
+        std::min<std::uint64_t>(skips_to_->position - dropped_, complete_));
+    if (position() < skips_to_->position) return false;
+    line_ = skips_to_->line;
+    width_ = skips_to_->width;
+    skips_to_.reset();
+  }
   for (; at_ < complete_ && is_line_end(text_[at_]); ++at_) line_ += begins_line_break(at_) ? 1 : 0;
   record.line = line_;
   record.fields.clear();
@@ -174,6 +189,11 @@ CsvReader::Split CsvReader::split_quoted(CsvRecord& record, std::size_t& at, std
   // Lines that look like records show that the quote was cut off, without a wait for the end.
   std::size_t separators = 0, records = 0;
   bool doubled = false;
+  // Most fields end in their line, and have no doubled quotes. Separators matter only in later
+  // lines.
+  const char* plain = &text_[at];
+  while (*plain != '"' && !is_line_end(*plain)) ++plain;
+  at = static_cast<std::size_t>(plain - text_.data());
   for (; at == complete_ || text_[at] != '"' || text_[at + 1] == '"'; ++at) {
     if (at == complete_ && !finished_) return Split::Incomplete;
     if (at < complete_ && begins_line_break(at)) {

@@ -49,6 +49,12 @@ class RecordSplitter {
   bool has_independent_lines = false;
 };
 
+/// A place between two records, from which a reader of the same text can continue.
+struct CsvBookmark {
+  std::uint64_t position = 0;
+  std::size_t line = 0, width = 0;
+};
+
 /// Splits CSV (RFC 4180). Also accepts \n or \r as line
 /// breaks, blank lines, spaces around fields, and quotes inside unquoted fields. A quote that is
 /// not closed costs one line.
@@ -64,6 +70,10 @@ class CsvReader final : public RecordSplitter {
   /// Fails with Malformed past the limits of bytes or columns.
   Result<bool> next(CsvRecord& record) override;
   std::uint64_t position() const override { return dropped_ + at_; }
+
+  CsvBookmark bookmark() const { return {position(), line_, width_}; }
+  /// Drops the text up to there without splitting it. Ignores a bookmark that has been passed.
+  void skip_to(const CsvBookmark& mark);
 
  private:
   enum class Split { Done, Incomplete, Broken };
@@ -81,6 +91,7 @@ class CsvReader final : public RecordSplitter {
   std::size_t complete_ = 0;  // end of the last complete line; a line break precedes it
   std::size_t width_ = 0;     // fields of the previous record
   std::uint64_t dropped_ = 0;
+  std::optional<CsvBookmark> skips_to_;
   bool finished_ = false, unfinished_ = false;
   std::deque<std::string> unescaped_;  // fields of this record that contained doubled quotes
 };

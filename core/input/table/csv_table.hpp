@@ -28,6 +28,8 @@ class CsvTable final : public Table {
   Status read_records(const VisitRecord& visit, const std::function<Status()>& idle) override;
   /// Visits the records of one more piece. Returns false at the end of the file.
   Result<bool> read_some(const VisitRecord& visit);
+  /// For bookmarks. Null before the first read_some(), and for JSON lines, which have none.
+  CsvReader* reader() { return csv_.get(); }
 
  private:
   Result<TableStart> find_start();

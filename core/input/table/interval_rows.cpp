@@ -50,7 +50,8 @@ IntervalRows::IntervalRows(const DataSpec& spec)
                                         : usual_silence_ms(spec.table.interval_ms)) {}
 
 std::int64_t IntervalRows::interval_of(const DataSpec& spec, std::int64_t ms) {
-  const std::int64_t length = spec.table.resamples() ? 1 : spec.table.interval_ms;
+  if (spec.table.resamples()) return ms;
+  const std::int64_t length = spec.table.interval_ms;
   return ms / length - (ms % length < 0 ? 1 : 0);
 }
 

@@ -13,6 +13,7 @@
 #include "core/input/table/csv_number.hpp"
 #include "core/input/table/csv_table.hpp"
 #include "core/input/table/interval_rows.hpp"
+#include "core/input/table/piece_index.hpp"
 #include "core/input/table/reading_columns.hpp"
 #include "core/input/table/reading_times.hpp"
 #include "core/input/table/time_columns.hpp"
@@ -151,9 +152,29 @@ class IntervalTable final : public Table {
     lines_ =
         std::make_unique<CsvTable>(reading_, again_.emplace(*std::move(bytes)), header_names());
     if (auto start = lines_->read_start(); !start) return start.error();
-    after_ = std::exchange(until_, kNoInterval);
+    after_ = until_;
+    until_ = end_of_pass();
     last_ms_ = 0;
     return take(first_columns_);
+  }
+
+  /// Begins a later pass in the index. A file in the order of time needs no end; see has_enough().
+  std::int64_t end_of_pass() {
+    const auto next = index_.begin_pass(after_);
+    if (!next || back_ms_ == 0) return kNoInterval;
+    // Whole rows, because each pass notes anew in which ones the logger has run.
+    const std::int64_t row = IntervalRows::interval_of(spec_, spec_.table.interval_ms);
+    const std::int64_t end = *next - *next % row - 1;
+    return end > after_ ? end : end + row;
+  }
+
+  Result<bool> read_piece() {
+    if (again_ && lines_->reader() != nullptr)
+      index_.skip_others(after_, until_, *lines_->reader());
+    auto more = lines_->read_some([&](const CsvRecord& record) { return add(record); });
+    if (!again_ && lines_->reader() != nullptr && bytes_.expected() > 0)
+      index_.end_piece(lines_->reader()->bookmark());
+    return more;
   }
 
   /// Sensors keep their values from the previous file of the same logger.
@@ -265,7 +286,7 @@ class IntervalTable final : public Table {
   /// Reads until the file ends, or a pipe has no more data.
   Status read_more() {
     do {
-      const auto more = lines_->read_some([&](const CsvRecord& record) { return add(record); });
+      const auto more = read_piece();
       if (!more) return more.error();
       ended_ = !*more;
       // A pipe cannot be read again, and rows that are passed on must not be.
@@ -306,6 +327,7 @@ class IntervalTable final : public Table {
     if (record.unfinished || std::ranges::any_of(record.fields, is_value) ||
         std::ranges::count(column_names(next.header, time_names_), time_names_[0]) == 0)
       return ++records_, leave_out(record, why);
+    index_.add_header();
     auto columns = find_reading_columns(next, spec_, time_names_);
     return columns ? take(*std::move(columns)) : columns.error();
   }
@@ -342,11 +364,14 @@ class IntervalTable final : public Table {
 
   Status add_readings(const CsvRecord& record, const SensorReading& moment) {
     const std::string name(columns_.group ? record.fields[*columns_.group] : "");
-    Group& group = groups_.try_emplace(name, Group{IntervalRows(spec_)}).first->second;
+    auto known = groups_.find(name);
+    if (known == groups_.end()) known = groups_.emplace(name, Group{IntervalRows(spec_)}).first;
+    Group& group = known->second;
     back_ms_ = std::max(back_ms_, std::exchange(last_ms_, moment.ms) - moment.ms);
     const std::int64_t interval = IntervalRows::interval_of(spec_, moment.ms);
     const bool is_wanted = interval > after_ && interval <= until_;
     if (again_ && !is_wanted) return {};
+    index_.add_time(interval);
     std::optional<Error> problem;
     const auto add_cell = [&](std::size_t column, std::uint32_t sensor) {
       SensorReading reading = moment;
@@ -484,6 +509,7 @@ class IntervalTable final : public Table {
   ByteStream& bytes_;
   std::optional<ByteStream> again_;  // of the later passes
   std::unique_ptr<CsvTable> lines_;
+  PieceIndex index_;
   Cells named_ = sensors_named(spec_), wanted_ = wanted_columns(reading_), time_names_;
   NameIndex named_index_{named_}, ignored_index_{spec_.ignored_columns};
   MissingCodes missing_{spec_.missing_codes};

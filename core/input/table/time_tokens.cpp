@@ -1,8 +1,7 @@
 #include "core/input/table/time_tokens.hpp"
 
 #include <algorithm>
-
-#include "core/base/from_text.hpp"
+#include <cstdint>
 
 namespace signet {
 namespace time_tokens_detail {
@@ -29,28 +28,28 @@ bool TimeToken::begins(std::string_view letters) const {
 TimeTokenList::TimeTokenList(std::string_view text) {
   using time_tokens_detail::Kind;
   using time_tokens_detail::kind_of;
-  while (!text.empty() && valid_) {
-    // JavaScript writes a narrow space before AM and PM.
-    if (text.starts_with("\xE2\x80\xAF")) {
-      text.remove_prefix(3);
+  constexpr std::ptrdiff_t digits_max = 8;
+  const char* const end = text.data() + text.size();
+  for (const char* at = text.data(); at != end;) {
+    const char* const first = at;
+    const Kind kind = kind_of(*at);
+    std::uint32_t number = 0;
+    if (kind == Kind::Digits) {
+      for (; at != end && kind_of(*at) == kind; ++at)
+        number = 10 * number + static_cast<std::uint32_t>(*at - '0');
+    } else if (kind == Kind::Letters) {
+      while (at != end && kind_of(*at) == kind) ++at;
+    } else if (std::string_view(at, end).starts_with("\xE2\x80\xAF")) {
+      at += 3;  // JavaScript writes a narrow space before AM and PM.
+      continue;
+    } else if (*at++ == ' ') {
       continue;
     }
-    const Kind kind = kind_of(text[0]);
-    std::size_t size = 1;
-    while (kind != Kind::Other && size < text.size() && kind_of(text[size]) == kind) ++size;
-    if (text[0] != ' ') add(text.substr(0, size));
-    text.remove_prefix(size);
+    valid_ = count_ < tokens_.size();
+    if (!valid_) return;
+    const bool is_number = kind == Kind::Digits && at - first <= digits_max;
+    tokens_[count_++] = {{first, at}, is_number ? static_cast<int>(number) : -1};
   }
-}
-
-void TimeTokenList::add(std::string_view text) {
-  constexpr std::size_t digits_max = 8;
-  valid_ = count_ < tokens_.size();
-  if (!valid_) return;
-  TimeToken& token = tokens_[count_++];
-  token.text = text;
-  if (token.is_digits() && text.size() <= digits_max)
-    token.number = from_text<decltype(token.number)>(text).value_or(token.number);
 }
 
 }  // namespace signet

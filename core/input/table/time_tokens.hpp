@@ -33,8 +33,6 @@ class TimeTokenList {
   bool valid() const { return valid_; }
 
  private:
-  void add(std::string_view text);
-
   std::array<TimeToken, 20> tokens_{};
   std::size_t count_ = 0;
   bool valid_ = true;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <chrono>
 #include <cmath>
 #include <cstdlib>
@@ -232,8 +233,7 @@ std::size_t find_clock(TimeTokens tokens) {
       tokens.size() >= kOfDate && tokens[0].is_number(4, 4) && tokens[1].is(':') ? kOfDate : 0;
   for (const std::string_view marks : {":", "-._"})
     for (std::size_t at = marks == ":" ? first : kOfDate; at + 2 < tokens.size(); ++at)
-      if (tokens[at].is_number(1, 2) &&
-          marks.find(tokens[at + 1].text[0]) != std::string_view::npos &&
+      if (tokens[at].is_number(1, 2) && std::ranges::count(marks, tokens[at + 1].text[0]) > 0 &&
           tokens[at + 2].is_number(marks == ":" && tokens.size() >= kOfDate + 3 ? 1 : 2, 2))
         return at;
   for (std::size_t at = 1; at + 1 < tokens.size(); ++at)
@@ -272,13 +272,18 @@ std::int64_t moment(std::int32_t day, const WrittenTime& time) {
   return day * kDay + time.clock_ms - time.offset_ms;
 }
 
-std::string padded(int number, std::size_t digits = 2) {
-  const std::string text = std::to_string(number);
-  return std::string(digits - std::min(digits, text.size()), '0') + text;
+/// Appends `before`, unless it is 0, and the number with leading zeros.
+void append_padded(std::string& text, char before, int number, std::ptrdiff_t digits = 2) {
+  if (before != 0) text += before;
+  std::array<char, 12> own{};
+  const char* const end = std::to_chars(own.data(), own.data() + own.size(), number).ptr;
+  for (std::ptrdiff_t size = end - own.data(); size < digits; ++size) text += '0';
+  for (const char* at = own.data(); at != end; ++at) text += *at;
 }
 
-std::string hours_and_minutes(std::int32_t ms) {
-  return padded(ms / kHour) + ":" + padded(ms % kHour / kMinute);
+void append_hours_and_minutes(std::string& text, char before, std::int32_t ms) {
+  append_padded(text, before, ms / kHour);
+  append_padded(text, ':', ms % kHour / kMinute);
 }
 
 }  // namespace written_time_detail
@@ -351,15 +356,19 @@ std::string iso_text(const WrittenTime& time) {
   const WrittenTime shown = time_after(time, 0);  // 24:00 is the next day
   const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(shown.day))};
   std::string text;
-  if (shown.has_date)
-    text = padded(int{date.year()}, 4) + "-" + padded(static_cast<int>(unsigned{date.month()})) +
-           "-" + padded(static_cast<int>(unsigned{date.day()})) + (shown.has_clock ? "T" : "");
+  if (shown.has_date) {
+    append_padded(text, 0, int{date.year()}, 4);
+    append_padded(text, '-', static_cast<int>(unsigned{date.month()}));
+    append_padded(text, '-', static_cast<int>(unsigned{date.day()}));
+  }
   if (!shown.has_clock) return text;
-  text += hours_and_minutes(shown.clock_ms) + ":" + padded(shown.clock_ms % kMinute / kSecond);
-  if (shown.clock_ms % kSecond != 0) text += "." + padded(shown.clock_ms % kSecond, 3);
+  append_hours_and_minutes(text, shown.has_date ? 'T' : '\0', shown.clock_ms);
+  append_padded(text, ':', shown.clock_ms % kMinute / kSecond);
+  if (shown.clock_ms % kSecond != 0) append_padded(text, '.', shown.clock_ms % kSecond, 3);
   if (!shown.has_offset) return text;
   if (shown.offset_ms == 0) return text + "Z";
-  return text + (shown.offset_ms < 0 ? "-" : "+") + hours_and_minutes(std::abs(shown.offset_ms));
+  append_hours_and_minutes(text, shown.offset_ms < 0 ? '-' : '+', std::abs(shown.offset_ms));
+  return text;
 }
 
 WrittenTime with_clock(const WrittenTime& date, const WrittenTime& clock) {

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "core/model/layers/layer.hpp"
 #include "core/model/layers/window.hpp"
 #include "core/model/matrix.hpp"
@@ -23,9 +25,11 @@ class MaxPool final : public Layer {
       const float* from = input.data() + plane * plane_size();
       float* to = output.data() + plane * window_.positions();
       std::uint32_t* places = places_.data() + plane * window_.positions();
-      // Sizes known at compile time make the most common pool three times as fast.
+      // Sizes known at compile time make the most common pools three times as fast.
       if (window_.kernel == HeightWidth{2, 2} && window_.stride == HeightWidth{2, 2}) {
         pool_plane<2, 2>(from, to, places);
+      } else if (window_.kernel == HeightWidth{1, 2} && window_.stride == HeightWidth{1, 2}) {
+        pool_plane<1, 2>(from, to, places);
       } else {
         pool_plane<0, 0>(from, to, places);
       }
@@ -47,26 +51,34 @@ class MaxPool final : public Layer {
  private:
   std::size_t plane_size() const { return window_.height * window_.width; }
 
-  /// One channel of a sample. If a size of Kernel or Stride is 0, that of window_ is used.
-  template <std::size_t Kernel, std::size_t Stride>
+  /// One channel of a sample. Height and Width are those of kernel and stride; 0: as in window_.
+  template <std::size_t Height, std::size_t Width>
   void pool_plane(const float* __restrict from, float* __restrict to,
                   std::uint32_t* __restrict places) const {
-    const HeightWidth kernel = Kernel == 0 ? window_.kernel : HeightWidth{Kernel, Kernel};
-    const HeightWidth stride = Stride == 0 ? window_.stride : HeightWidth{Stride, Stride};
+    const HeightWidth kernel = Height == 0 ? window_.kernel : HeightWidth{Height, Width};
+    const HeightWidth stride = Height == 0 ? window_.stride : HeightWidth{Height, Width};
     const std::size_t width = window_.width, out_width = window_.out_width;
     for (std::size_t y = 0; y < window_.out_height; ++y) {
       for (std::size_t x = 0; x < out_width; ++x) {
-        const auto corner =
-            static_cast<std::uint32_t>(y * stride.height * width + x * stride.width);
+        const std::size_t corner = y * stride.height * width + x * stride.width;
         float best = from[corner];
-        std::uint32_t best_place = corner;
+        auto best_place = static_cast<std::uint32_t>(corner);
         for (std::size_t ky = 0; ky < kernel.height; ++ky) {
           for (std::size_t kx = 0; kx < kernel.width; ++kx) {
-            const auto place = corner + static_cast<std::uint32_t>(ky * width + kx);
-            const float value = from[place];
-            const bool better = (value > best) | (value != value);
-            best = better ? value : best;
-            best_place = better ? place : best_place;
+            const auto place = static_cast<std::uint32_t>(corner + ky * width + kx);
+            const float value = from[corner + ky * width + kx];
+            if constexpr (Height > 0) {
+              const bool better = (value > best) | (value != value);
+              best = better ? value : best;
+              best_place = better ? place : best_place;
+            } else if (value != value) [[unlikely]] {
+              best = value;
+              best_place = place;
+            } else {
+              // This loop is not vectorised, and gcc would make a choice an unpredictable branch.
+              best_place += (place - best_place) * static_cast<std::uint32_t>(value > best);
+              best = std::max(best, value);
+            }
           }
         }
         to[y * out_width + x] = best;

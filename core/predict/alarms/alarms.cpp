@@ -5,8 +5,8 @@
 #include <functional>
 #include <limits>
 #include <numeric>
+#include <utility>
 
-#include "core/base/median.hpp"
 #include "core/data/anomaly/running.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
@@ -32,6 +32,18 @@ std::string table_column(const DataSpec& spec, const std::string& column) {
     if (column.starts_with(category.column + "=")) return category.column;
   if (std::ranges::count(time_feature_names(spec.series), column) == 0) return column;
   return spec.series.time_columns.empty() ? "time" : spec.series.time_columns.back();
+}
+
+/// Replaces one of the ascending `values`, which stay ascending.
+void replace_sorted(std::vector<float>& values, float old, float value) {
+  const auto from = std::ranges::lower_bound(values, old),
+             to = std::ranges::lower_bound(values, value);
+  if (from < to) {
+    *std::shift_left(from, to, 1) = value;
+  } else {
+    std::shift_right(to, from + 1, 1);
+    *to = value;
+  }
 }
 
 }  // namespace alarms_detail
@@ -88,9 +100,12 @@ double Alarms::early_factor(std::size_t series_rows) const {
 
 double Alarms::follow(Group& group, double score) {
   group.recent.resize(kRecentScores, static_cast<float>(usual_));
-  const float median = median_of(group.recent, Middle::Upper);
+  group.sorted.resize(kRecentScores, static_cast<float>(usual_));
+  const float median = group.sorted[kRecentScores / 2];
   if (score <= double{std::numeric_limits<float>::max()}) {
-    group.recent[group.next] = static_cast<float>(score);
+    const auto value = static_cast<float>(score);
+    alarms_detail::replace_sorted(group.sorted, std::exchange(group.recent[group.next], value),
+                                  value);
     group.next = (group.next + 1) % kRecentScores;
   }
   return std::min(std::max(*least_, factor_ * double{median}), alarms_detail::kRiseMax * *least_);

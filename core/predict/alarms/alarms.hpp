@@ -14,7 +14,7 @@
 namespace signet {
 
 /// Compares the scores of a stream with the threshold, and joins anomalies to alarms. Each group
-/// has its own state, of about 1 KiB.
+/// has its own state, of about 2 KiB.
 ///
 /// With running inputs, the threshold is higher in the first rows of a series, whose means scatter
 /// more. Unless it is fixed, it also rises with the median of the recent scores, to at most ten
@@ -42,7 +42,7 @@ class Alarms {
 
  private:
   struct Group {
-    std::vector<float> recent;  ///< a ring of scores
+    std::vector<float> recent, sorted;  ///< a ring of scores, and the same in ascending order
     std::size_t next = 0;
     std::size_t quiet = kQuietSamples;  ///< since the last anomaly, at most kQuietSamples
     std::vector<double> blame;          ///< of each of names_, during an alarm

@@ -65,7 +65,7 @@ struct Evaluation {
   Quality quality;
   std::optional<WorstPart> worst;           ///< see find_worst_part(); evaluate() does not set it
   std::optional<AlarmCounts> alarms;        ///< see count_alarms(); evaluate() does not set them
-  std::optional<IntervalCounts> intervals;  ///< see count_inside(); the same
+  std::optional<IntervalCounts> intervals;  ///< see past_answers(); the same
   std::optional<TrainedPart> trained;       ///< see add_trained_part(); the same
 };
 

@@ -10,7 +10,6 @@
 
 #include "core/data/dataset.hpp"
 #include "core/data/settings/steps.hpp"
-#include "core/predict/answer_stream.hpp"
 
 namespace signet {
 namespace past_forecasts_detail {
@@ -101,30 +100,9 @@ class InsideCounter {
   std::map<std::string, std::vector<AwaitedValues<Bounds>>> groups_;
 };
 
-}  // namespace past_forecasts_detail
-
-Result<std::vector<float>> past_forecasts(Predictor& predictor, const Dataset& data,
-                                          const Sources& sources, const DataFiles& files) {
-  if (!predictor.card().forecasts_changes()) return std::vector<float>();
-  past_forecasts_detail::Picker picker(data);
-  AnswerReader reader(predictor, {}, [&](const AnswerBatch& batch) { picker.add(batch); });
-  if (auto read = reader.read(sources, files); !read) return read.error();
-  return std::move(picker).finish();
-}
-
-Result<IntervalCounts> count_inside(Predictor& predictor, double coverage, const Dataset& data,
-                                    const Sources& sources, const DataFiles& files) {
-  using past_forecasts_detail::count_value;
+/// For a regression whose intervals do not depend on earlier rows.
+IntervalCounts count_inside(Predictor& predictor, double coverage, const Dataset& data) {
   IntervalCounts counts{.coverage = coverage};
-  if (predictor.card().forecasts_changes()) {
-    past_forecasts_detail::InsideCounter counter(predictor.card(), counts);
-    AnswerReader reader(predictor, {coverage}, [&](const AnswerBatch& batch) {
-      for (std::size_t i = 0; i < batch.places.size(); ++i)
-        counter.add(batch.answers, i, batch.places[i]);
-    });
-    if (auto read = reader.read(sources, files); !read) return read.error();
-    return counts;
-  }
   AnswerStream stream(predictor, {coverage});
   const std::size_t most = predictor.samples_at_once();
   for (std::size_t first = 0; first < data.size(); first += most) {
@@ -135,6 +113,30 @@ Result<IntervalCounts> count_inside(Predictor& predictor, double coverage, const
       count_value(found.low[i], truths[i], found.high[i], counts);
   }
   return counts;
+}
+
+}  // namespace past_forecasts_detail
+
+Result<PastAnswers> past_answers(Predictor& predictor, const Dataset& data, const Sources& sources,
+                                 const DataFiles& files, std::optional<double> coverage,
+                                 const AnswerReader::Visit& visit) {
+  using namespace past_forecasts_detail;
+  if (!predictor.card().forecasts_changes())
+    return coverage ? PastAnswers{.inside = count_inside(predictor, *coverage, data)}
+                    : PastAnswers();
+  Picker picker(data);
+  IntervalCounts counts{.coverage = coverage.value_or(0)};
+  InsideCounter counter(predictor.card(), counts);
+  AnswerReader reader(predictor, {coverage}, [&](const AnswerBatch& batch) {
+    picker.add(batch);
+    for (std::size_t i = 0; coverage && i < batch.places.size(); ++i)
+      counter.add(batch.answers, i, batch.places[i]);
+    if (visit) visit(batch);
+  });
+  if (auto read = reader.read(sources, files); !read) return read.error();
+  auto forecasts = std::move(picker).finish();
+  if (!forecasts) return forecasts.error();
+  return PastAnswers{*std::move(forecasts), coverage ? std::optional(counts) : std::nullopt};
 }
 
 }  // namespace signet

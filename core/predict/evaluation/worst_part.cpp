@@ -45,9 +45,8 @@ std::optional<WorstPart> find_worst_part(Predictor& predictor, const std::string
     Reading reading{spec, files, {.trained = trained ? &*trained : nullptr}};
     const auto data = load_dataset(reading, sources, Part::Any, {});
     if (!data) continue;
-    const auto forecasts =
-        blends ? past_forecasts(predictor, *data, sources, files) : Result(std::vector<float>());
-    const auto result = forecasts ? evaluate(predictor, *data, *forecasts) : forecasts.error();
+    const auto past = blends ? past_answers(predictor, *data, sources, files) : PastAnswers();
+    const auto result = past ? evaluate(predictor, *data, past->forecasts) : past.error();
     if (!result) continue;
     ++parts;
     WorstPart part{name, data->size(), result->quality.score};

@@ -1,9 +1,7 @@
 #include "core/predict/intervals/intervals.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <cstdlib>
 #include <utility>
 
 #include "core/base/check.hpp"
@@ -15,7 +13,7 @@
 namespace signet {
 namespace intervals_detail {
 
-constexpr std::int64_t kHourMs = 3'600'000, kDays = 28;
+constexpr std::int64_t kDays = 28;
 
 /// The number of errors with which the bounds have this rank, from 1.
 std::size_t errors_for(double rank, double coverage) {
@@ -37,13 +35,6 @@ float at_rank(std::vector<float>& values, double rank) {
   if (lower + 1 == values.end()) return *lower;
   return std::lerp(*lower, *std::min_element(lower + 1, values.end()),
                    static_cast<float>(place - std::floor(place)));
-}
-
-/// The distance of two times of day, rounded to hours; 0 if one is unknown.
-std::size_t hours_apart(std::optional<std::int64_t> a, std::optional<std::int64_t> b) {
-  if (!a || !b) return 0;
-  const std::int64_t ms = std::abs(*a - *b) % kMsPerDay;
-  return static_cast<std::size_t>((std::min(ms, kMsPerDay - ms) + kHourMs / 2 - 1) / kHourMs);
 }
 
 /// Four weeks, and the forecasts whose last step is still unknown.
@@ -96,9 +87,10 @@ void Intervals::use(const ModelCard& card, std::optional<double> coverage) {
   const PastErrors earlier = continues ? errors() : PastErrors();
   // The open forecasts stay, because a pipe cannot be predicted again.
   if (!continues || series_ != card.data.series) groups_.clear();
-  for (auto& [key, group] : groups_) group.rows.clear();
+  for (auto& [key, group] : groups_) group.rows = {};
   series_ = card.data.series;
   main_ = main_outputs(series_, card.model.outputs);
+  ranked_.assign(main_.size(), {});
   trained_until_ms_ = card.trained_until_ms;
   rests_at_zero_ = card.rests_at_zero;
   rows_max_ = intervals_detail::rows_kept(series_, *coverage_);
@@ -115,23 +107,18 @@ void Intervals::add_rows(const PastErrors& errors) {
   for (const auto& [key, rows] : errors) {
     Group& group = groups_[key];
     for (const ErrorRow& row : rows) {
-      ErrorRow& own = group.rows.try_emplace(key_of(row.ms), row).first->second;
+      ErrorRow& own = group.rows.row(key_of(row.ms), row.ms, main_.size());
       for (std::size_t i = 0; i < main_.size(); ++i)
         if (!std::isnan(row.errors[i])) own.errors[i] = row.errors[i];
     }
-    trim(group);
+    group.rows.keep_newest(rows_max_);
   }
-}
-
-void Intervals::trim(Group& group) const {
-  while (group.rows.size() > rows_max_) group.rows.erase(group.rows.begin());
 }
 
 PastErrors Intervals::errors() const {
   PastErrors errors;
   for (const auto& [name, group] : groups_)
-    for (const auto& [key, row] : group.rows)
-      if (row.ms) errors[name].push_back(row);
+    if (auto rows = group.rows.dated(); !rows.empty()) errors[name] = std::move(rows);
   return errors;
 }
 
@@ -155,40 +142,37 @@ Intervals::Group& Intervals::add_sample(const Predictions& predictions, std::siz
     group.awaited[i].arrive(*now, [&](const Forecast& forecast) {
       const float error = predictions.last_values[at] - forecast.value;
       if (was_trained_on || !std::isfinite(error)) return;
-      ErrorRow& row = group.rows[forecast.key];
-      if (row.errors.empty()) row = {forecast.ms, std::vector<float>(main_.size(), NAN)};
+      ErrorRow& row = group.rows.row(forecast.key, forecast.ms, main_.size());
       if (std::isnan(row.errors[i])) row.errors[i] = error;
     });
     if (is_kept) group.awaited[i].expect({key, ms, predictions.outputs[at]});
   }
-  trim(group);
+  group.rows.keep_newest(rows_max_);
   return group;
 }
 
-std::vector<Intervals::Bounds> Intervals::bounds_of(const Group& group,
-                                                    std::optional<std::int64_t> ms) const {
+Intervals::Bounds Intervals::bounds_of(std::vector<float> errors) const {
   using namespace intervals_detail;
-  std::array<std::vector<const ErrorRow*>, 13> by_hours;
-  for (const auto& [key, row] : group.rows) by_hours[hours_apart(row.ms, ms)].push_back(&row);
-  const std::size_t wanted = errors_wanted(*coverage_), least = errors_min(*coverage_);
-  std::vector<Bounds> bounds(main_.size(), {NAN, NAN});
-  std::vector<float> errors;
-  for (std::size_t i = 0; i < main_.size(); ++i, errors.clear()) {
-    for (std::size_t hours = 0; hours < by_hours.size() && errors.size() < wanted; ++hours)
-      for (const ErrorRow* row : by_hours[hours])
-        if (!std::isnan(row->errors[i])) errors.push_back(row->errors[i]);
-    if (errors.size() < least) continue;
-    const auto ranks = static_cast<double>(errors.size() + 1);
-    const double rank = ranks * (1 - *coverage_) / 2;
-    bounds[i] = {std::min(0.0F, at_rank(errors, rank)),
-                 std::max(0.0F, at_rank(errors, ranks - rank))};
+  if (errors.size() < errors_min(*coverage_)) return {NAN, NAN};
+  const auto ranks = static_cast<double>(errors.size() + 1);
+  const double rank = ranks * (1 - *coverage_) / 2;
+  return {std::min(0.0F, at_rank(errors, rank)), std::max(0.0F, at_rank(errors, ranks - rank))};
+}
+
+void Intervals::rank_errors(const Group& group, std::optional<std::int64_t> ms) {
+  const std::size_t wanted = intervals_detail::errors_wanted(*coverage_);
+  for (std::size_t i = 0; i < main_.size(); ++i) {
+    near_.clear();
+    const auto add = [this, i](const ErrorRow& row) {
+      if (!std::isnan(row.errors[i])) near_.push_back(row.errors[i]);
+    };
+    group.rows.visit_nearest(ms, add, [&] { return near_.size() < wanted; });
+    if (near_ != ranked_[i].errors) ranked_[i] = {near_, bounds_of(near_)};
   }
-  return bounds;
 }
 
 /// Between two main steps, the bounds are interpolated.
-void Intervals::set_bounds(std::span<const Bounds> bounds, std::size_t sample,
-                           Predictions& into) const {
+void Intervals::set_bounds(std::size_t sample, Predictions& into) const {
   const std::size_t outputs = main_.back().output + 1, targets = outputs / series_.steps_count();
   SIGNET_CHECK(targets > 0, "each step has an output for each target");
   for (std::size_t i = 0; i < main_.size(); ++i) {
@@ -197,10 +181,10 @@ void Intervals::set_bounds(std::span<const Bounds> bounds, std::size_t sample,
         std::max<std::size_t>(1, (main_[i].output - main_[before].output) / targets);
     for (std::size_t back = 0; back < steps; ++back) {
       const float share = static_cast<float>(back) / static_cast<float>(steps);
-      const Bounds& other = back == 0 ? bounds[i] : bounds[before];
+      const Bounds &own = ranked_[i].bounds, &other = ranked_[back == 0 ? i : before].bounds;
       const std::size_t at = sample * outputs + main_[i].output - back * targets;
-      into.low[at] = into.outputs[at] + std::lerp(bounds[i].below, other.below, share);
-      into.high[at] = into.outputs[at] + std::lerp(bounds[i].above, other.above, share);
+      into.low[at] = into.outputs[at] + std::lerp(own.below, other.below, share);
+      into.high[at] = into.outputs[at] + std::lerp(own.above, other.above, share);
     }
   }
 }
@@ -210,12 +194,11 @@ void Intervals::apply(Predictions& predictions, std::span<const SamplePlace> pla
   predictions.low.resize(predictions.outputs.size());
   predictions.high.resize(predictions.outputs.size());
   const bool learns = series_.derive == Derive::Changes;
-  std::vector<Bounds> bounds;
-  if (!learns) bounds = bounds_of(groups_[group_key("")], std::nullopt);
+  if (!learns) rank_errors(groups_[group_key("")], std::nullopt);
   for (std::size_t sample = 0; sample < predictions.samples; ++sample) {
     if (learns)
-      bounds = bounds_of(add_sample(predictions, sample, places[sample]), dated_ms(places[sample]));
-    set_bounds(bounds, sample, predictions);
+      rank_errors(add_sample(predictions, sample, places[sample]), dated_ms(places[sample]));
+    set_bounds(sample, predictions);
   }
   keep_above_zero(rests_at_zero_, predictions.low);
   keep_above_zero(rests_at_zero_, predictions.high);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "core/predict/forecasts/forecast_steps.hpp"
+#include "core/predict/intervals/error_rows.hpp"
 #include "core/predict/predictor.hpp"
 
 namespace signet {
@@ -52,24 +54,31 @@ class Intervals {
     float value;
   };
   struct Group {
-    std::map<std::int64_t, ErrorRow> rows;  ///< by key_of()
+    ErrorRows rows;  ///< with the keys of key_of()
     std::vector<AwaitedValues<Forecast>> awaited;
     std::optional<std::int64_t> last_key;
   };
   struct Bounds {
     float below, above;
   };
+  /// Successive samples mostly have the same errors, which need not be ranked again.
+  struct Ranked {
+    std::vector<float> errors = {};
+    Bounds bounds = {NAN, NAN};
+  };
 
   std::int64_t key_of(std::optional<std::int64_t> ms);
-  void trim(Group& group) const;
   Group& add_sample(const Predictions& predictions, std::size_t sample, const SamplePlace& place);
-  std::vector<Bounds> bounds_of(const Group& group, std::optional<std::int64_t> ms) const;
-  void set_bounds(std::span<const Bounds> bounds, std::size_t sample, Predictions& into) const;
+  Bounds bounds_of(std::vector<float> errors) const;
+  void rank_errors(const Group& group, std::optional<std::int64_t> ms);
+  void set_bounds(std::size_t sample, Predictions& into) const;
 
   std::optional<double> coverage_;
   SeriesSpec series_;
   std::string outputs_;  // see outputs_key()
   std::vector<MainOutput> main_;
+  std::vector<Ranked> ranked_;  // for each of main_, at the last sample
+  std::vector<float> near_;     // only saves allocations
   std::optional<std::int64_t> trained_until_ms_;
   std::vector<bool> rests_at_zero_;
   std::size_t rows_max_ = 0;

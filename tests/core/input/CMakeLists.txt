@@ -5,6 +5,7 @@ signet_add_tests(input SOURCES
   table/csv_reader_test.cpp table/encodings_test.cpp table/tables_test.cpp table/written_time_test.cpp
   features/categories_test.cpp features/forecast_test.cpp table/interval_table_test.cpp table/logs_test.cpp table/exports_test.cpp
   derived/statistics_test.cpp features/row_interval_test.cpp derived/changes_test.cpp derived/curves_test.cpp
+  derived/running_test.cpp table/piece_index_test.cpp
   LINK signet::core_input signet::platform signet_made_pictures ZLIB::ZLIB)
 signet_add_tests(resampling SOURCES resampling/resampling_test.cpp LINK signet::core_input)
 signet_add_tests(log_files SOURCES log_order_test.cpp LINK signet::core_input)

@@ -165,6 +165,27 @@ TEST_CASE("max pool gives the gradient to the first of equal values", "[core][mo
   CHECK(input_gradient == std::vector<float>{3, 0, 0, 0, 0, 0, 4, 0});
 }
 
+TEST_CASE("max pool over time takes the first largest value, or a NaN", "[core][model]") {
+  const std::vector<float> input = {5, 5, 1, 5, 2, kNan, 7, 7};
+  const auto gradient_with = [&](std::size_t kernel) {
+    LayerSpec spec = max_pool(kernel);
+    spec.kind = LayerKind::MaxPool1d;
+    auto layer = make_layer(spec, {1, 1, 8}, 0);
+    REQUIRE(layer);
+    const std::vector<float> ones(8 / kernel, 1);
+    std::vector<float> output(ones.size()), gradient(8, kNan);
+    Pass pass;
+    pass.samples = 1;
+    (*layer)->forward(pass, {}, input, output);
+    (*layer)->backward(pass, {{}, input, output, ones, gradient, {}});
+    CHECK(output[0] == 5);
+    CHECK(std::isnan(output[5 / kernel]));
+    return gradient;
+  };
+  CHECK(gradient_with(2) == std::vector<float>{1, 0, 0, 1, 0, 1, 1, 0});
+  CHECK(gradient_with(4) == std::vector<float>{1, 0, 0, 0, 0, 1, 0, 0});
+}
+
 TEST_CASE("max pool passes a NaN on, wherever in the window it lies", "[core][model]") {
   for (const LayerSpec& spec : {max_pool(2), max_pool(3)}) {
     for (std::size_t place = 0; place < spec.kernel * spec.kernel; ++place) {

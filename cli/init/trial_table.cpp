@@ -1,0 +1,41 @@
+#include "cli/init/trial_table.hpp"
+
+#include <utility>
+
+#include "agent/data/data_file.hpp"
+#include "core/input/load.hpp"
+#include "core/input/rotated_logs.hpp"
+
+namespace signet {
+
+void set_stretch(Dataset& data, std::int64_t length_ms) {
+  SampleOrigins origins = data.origins();
+  origins.stretch_ms = length_ms;
+  data.set_origins(std::move(origins));
+}
+
+Status TrialTable::load(const std::string& path, const DataSpec& spec) {
+  const std::int64_t stretch_ms = spec.series.stretch_ms;
+  if (data_ && path == path_ && stretch_ms > 0 && spec_.series.stretch_ms > 0) {
+    spec_.series.stretch_ms = stretch_ms;
+    set_stretch(*data_, stretch_ms);
+    if (spec == spec_) return {};
+  }
+  data_.reset();
+  path_ = path;
+  spec_ = spec;
+  const DataStorage storage = scratch_storage();
+  auto data = read_part(spec_, path, Part::Train, files_, [&](const Sources& sources) {
+    Reading reading{spec_, files_, {.storage = &storage}};
+    auto loaded = load_dataset(reading, sources, Part::Train, storage);
+    found_ = std::move(reading.found);
+    trained_files_.clear();
+    for (const Source& file : sources.files) trained_files_.insert(file.path);
+    return loaded;
+  });
+  if (!data) return data.error();
+  data_.emplace(*std::move(data));
+  return {};
+}
+
+}  // namespace signet
