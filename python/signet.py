@@ -24,7 +24,7 @@ from dataclasses import dataclass
 from random import Random, seed as seed_python
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NoReturn, Optional, Sequence
-from typing import Tuple, Union
+from typing import Tuple, Union, cast
 
 import numpy as np
 
@@ -39,6 +39,7 @@ _MAGIC, _VERSION = b"SGNT", 1
 _HELLO, _WELCOME, _REFUSED, _TRAIN, _PART, _LAST, _ABSTAIN, _EVALUATE, _EVALUATED = range(1, 10)
 _TENSORS, _DESCRIBE, _PROBE = 10, 11, 12
 _HAS_TENSORS, _HAS_PROBES = 1, 2  # bits of a hello
+_JOINED_BYTES_MAX = 1 << 16
 
 
 class SignetError(Exception):
@@ -229,11 +230,12 @@ class Trainer:
             agent.send(_LAST, b"", number=number)
 
     def _send_part(self, agent: _Agent, kind: int, number: int, part: Part) -> None:
-        gradient = _floats(part.gradient)
-        if len(gradient) != self._received.nbytes:
-            _refuse(f"the gradient has {len(gradient) // 4} values, but the model has "
-                    f"{self._parameters} parameters")
-        agent.send(kind, gradient, number=number, samples=part.samples, loss=part.loss)
+        gradient: Union[Array, _Pieces] = part.gradient
+        pieces = list(map(_floats, gradient.pieces if isinstance(gradient, _Pieces) else [gradient]))
+        size = sum(map(len, pieces)) // 4
+        if size != self._parameters:
+            _refuse(f"the gradient has {size} values, but the model has {self._parameters} parameters")
+        agent.send(kind, *pieces, number=number, samples=part.samples, loss=part.loss)
 
     def _send_score(self, agent: _Agent, number: int) -> None:
         if self._evaluate is None:
@@ -242,6 +244,16 @@ class Trainer:
         score = self._evaluate(self._received)
         agent.send(_EVALUATED, b"", number=number, samples=score.samples, loss=score.loss,
                    count=score.correct or 0)
+
+
+class _Pieces:
+    """A flat gradient in pieces, which are sent one after another, because joining them is slow."""
+
+    def __init__(self, pieces: Sequence[Array]) -> None:
+        self.pieces = pieces
+
+    def __array__(self, dtype: Any = None, copy: Optional[bool] = None) -> Array:
+        return np.concatenate(self.pieces, dtype=dtype)
 
 
 class _Gone(Exception):
@@ -253,6 +265,8 @@ class _Agent:
 
     def __init__(self, path: str) -> None:
         self._socket = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+        with suppress(OSError):  # Linux lowers the size to its limit, but other systems may refuse it.
+            self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1 << 20)
         try:
             self._socket.connect(path)
             self.opened = os.stat(path).st_mtime_ns  #: The agent opens a new socket for each run.
@@ -270,14 +284,23 @@ class _Agent:
     def __exit__(self, *_: object) -> None:
         self._socket.close()
 
-    def send(self, kind: int, payload: Union[bytes, memoryview], *, number: int = 0,
+    def send(self, kind: int, *payload: Union[bytes, memoryview], number: int = 0,
              parameters: int = 0, samples: int = 0, loss: float = 0.0, count: int = 0) -> None:
         """Sends a header and what follows it."""
         try:
-            self._socket.sendall(_HEADER.pack(_MAGIC, _VERSION, kind, number, 0, parameters,
-                                              samples, loss, count, len(payload)))
-            if payload:
-                self._socket.sendall(payload)
+            waiting = bytearray(_HEADER.pack(_MAGIC, _VERSION, kind, number, 0, parameters,
+                                             samples, loss, count, sum(map(len, payload))))
+            for piece in payload:
+                # Each call may wake the agent, so small pieces go together.
+                if len(waiting) + len(piece) <= _JOINED_BYTES_MAX:
+                    waiting += piece
+                    continue
+                self._socket.sendall(waiting)
+                waiting = bytearray(piece if len(piece) < _JOINED_BYTES_MAX else b"")
+                if not waiting:
+                    self._socket.sendall(piece)
+            if waiting:
+                self._socket.sendall(waiting)
         except OSError as error:
             self._look_for_refusal()
             raise _Gone(error.strerror) from error
@@ -672,7 +695,7 @@ class _Learner:
         loss = float(value.detach())
         if not math.isfinite(loss):  # A running average would never recover from this batch.
             self._untrained.reset()
-        return Part(self.weights.gradient(), loss, len(indices))
+        return Part(cast(Array, self.weights.gradient()), loss, len(indices))
 
     def _loss_option(self, name: str, default: Any) -> Any:
         """An attribute of a loss module, or a keyword of a functools.partial."""
@@ -814,15 +837,15 @@ class _Weights:
         """The module's parameters as a flat array."""
         return np.concatenate([_view(tensor).ravel() for tensor in self._tensors.values()])
 
-    def gradient(self) -> Array:
-        """Their gradient as a flat array."""
+    def gradient(self) -> _Pieces:
+        """Their gradient, which shares the memory of PyTorch's."""
         parts = []
         for tensor in self._tensors.values():
             part = np.zeros(tensor.shape, np.float32) if tensor.grad is None else _view(tensor.grad)
             if id(tensor) in self._padding and (np.abs(part[self._padding[id(tensor)]]) > 0).any():
                 del self._padding[id(tensor)]  # a layer with tied weights trains this row
             parts.append(part.ravel())
-        return np.concatenate(parts)
+        return _Pieces(parts)
 
 
 # --- PyTorch: modules and their statistics --------------------------------------------------------

@@ -14,7 +14,7 @@ import unittest
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
 SKIPPED = 4
 HEADER = struct.Struct("<4sHHQQQQdQQ")
-HELLO, WELCOME, REFUSED, TRAIN = 1, 2, 3, 4
+HELLO, WELCOME, REFUSED, TRAIN, LAST = 1, 2, 3, 4, 6
 
 if importlib.util.find_spec("numpy") is None:
     print("NumPy is not installed")
@@ -29,6 +29,28 @@ import signet  # noqa: E402  pylint: disable=wrong-import-position
 def square(weights, _):
     """The gradient of the mean square of the weights."""
     return signet.Part(2 * weights / len(weights), float(np.mean(weights ** 2)), 1)
+
+
+class Sending(unittest.TestCase):
+    def test_small_and_large_pieces_of_a_gradient_arrive_as_one(self):
+        values = np.arange(200_000, dtype=np.float64)
+        pieces = np.split(values, np.cumsum([3, 0, 16_000, 1000, 16_384, 1, 100_000, 16_383, 5]))
+        with tempfile.TemporaryDirectory() as folder, socket.socket(socket.AF_UNIX) as listener:
+            listener.bind(folder + "/agent")
+            listener.listen()
+
+            def send():
+                with signet._Agent(folder + "/agent") as agent:
+                    signet.Trainer(square, values.size, 1)._send_part(
+                        agent, LAST, 7, signet.Part(signet._Pieces(pieces), 0.5, 9))
+
+            trainer = threading.Thread(target=send)
+            trainer.start()
+            with listener.accept()[0] as connection, connection.makefile("rb") as stream:
+                received = stream.read()
+            trainer.join()
+        self.assertEqual(received, HEADER.pack(b"SGNT", 1, LAST, 7, 0, 0, 9, 0.5, 0, 4 * values.size)
+                         + values.astype("<f4").tobytes())
 
 
 class Refusals(unittest.TestCase):

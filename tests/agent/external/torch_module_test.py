@@ -14,6 +14,7 @@ import warnings
 from unittest import mock
 
 try:
+    import numpy as np
     import torch
     from torch.nn.utils import prune
 except ImportError:
@@ -37,7 +38,7 @@ def learner_of(model, data, loss=F.cross_entropy):
 def gradient_of(model, data, loss=F.cross_entropy):
     learner = learner_of(model, data, loss)
     parts = learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, 1, 0))
-    return torch.stack([torch.from_numpy(part.gradient) for part in parts]).mean(0)
+    return torch.stack([torch.from_numpy(np.array(part.gradient)) for part in parts]).mean(0)
 
 
 class TwoInputs(torch.nn.Linear):
@@ -149,7 +150,8 @@ class Modules(unittest.TestCase):
 
         def results(parameters):
             return (learner.evaluate(parameters).loss,
-                    [part.gradient.tolist() for part in learner.gradient(parameters, signet.Round(0, 9, 64, 4, 1, 0))])
+                    [np.array(part.gradient).tolist()
+                     for part in learner.gradient(parameters, signet.Round(0, 9, 64, 4, 1, 0))])
 
         with torch.autocast("cpu", torch.bfloat16, cache_enabled=False):
             expected = list(map(results, rounds))
