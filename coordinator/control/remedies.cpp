@@ -181,7 +181,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
   const std::string why = the_reason(affected.detail);
   switch (kind) {
     case Problem::Absent: return of_missing(affected, name, deployments);
-    case Problem::Reconnecting: return {"reconnecting: " + names};
+    case Problem::Reconnecting: return {"expected to reconnect: " + names};
     case Problem::Failed:
       return {"the model was not taken: " + names,
               why + "The agent tries again by itself. " + on + "the details are in",
@@ -220,7 +220,6 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
               "Keep " + names + " on during the runs, or move the job's timer."};
     case Problem::NotInLastRun: return {"not in the last run: " + names};
     case Problem::NotInModel: return {"the model lacks " + names};
-    case Problem::Reconnecting: return {"expected to reconnect within minutes: " + names};
     case Problem::OddData: return of_odd_data(affected, name, deployments);
     case Problem::WorseNight: return of_worse_night(affected, job);
     case Problem::SlowRows:

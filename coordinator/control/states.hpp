@@ -117,7 +117,7 @@ enum class Problem {
   Overdue,         ///< no run has begun for longer than the owner expects
   Failed,          ///< the board could not take a model
   Absent,          ///< it is not connected
-  Reconnecting,    ///< the coordinator has just started, and still expects it
+  Reconnecting,    ///< it is not connected, but its next attempt is not overdue
   // It is connected, and has missed the last run for this reason:
   NoTrainer,
   UnfitData,
@@ -128,7 +128,6 @@ enum class Problem {
   MissesRuns,    ///< it was off for each run of a week
   NotInLastRun,  ///< any of them, or it was off
   NotInModel,    ///< the job needs all its boards, but its model was offered without this one
-  Reconnecting,  ///< it is far and not connected, but its next attempt is not overdue
   OddData,
   WorseNight,  ///< it keeps its model, because its error is far above that of its last good night
   AlikeClasses,
@@ -160,7 +159,6 @@ inline constexpr std::array kProblemWords{"",
                                           "misses_runs",
                                           "not_in_last_run",
                                           "not_in_model",
-                                          "reconnecting",
                                           "odd_data",
                                           "worse_night",
                                           "alike_classes",

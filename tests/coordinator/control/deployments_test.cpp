@@ -399,7 +399,7 @@ TEST_CASE("a far board is not missing before its next attempt is due", "[deploym
   fleet.now += patience - std::chrono::seconds(1);
   for (const char* board : {"b", "c"}) fleet.greet(board, board);
   CHECK(fleet.remedies().empty());
-  CHECK(fleet.health().text.ends_with("expected to reconnect within minutes: 'a'"));
+  CHECK(fleet.health().text.ends_with("expected to reconnect: 'a'"));
   fleet.connections.close("b");
   CHECK(fleet.health().missing == Names{"b"});
   fleet.now += std::chrono::seconds(1);
@@ -492,7 +492,7 @@ TEST_CASE("after a restart, no board is blamed until it has had the time to retu
   fleet.connections = {};
   for (const char* board : {"a", "b", "c"}) fleet.connections.expect(fleet.now, board);
   fleet.greet("a", "a");
-  CHECK(fleet.health().text.ends_with("(run 1); reconnecting: 'b', 'c'"));
+  CHECK(fleet.health().text.ends_with("(run 1); expected to reconnect: 'b', 'c'"));
   CHECK(fleet.health().missing == Names{"b", "c"});
   CHECK(fleet.remedies().empty());
   fleet.greet("b", "b");
