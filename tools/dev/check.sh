@@ -5,7 +5,7 @@
 # clang-tidy checks the files that changed since the first revision, mypy those added since the second.
 readonly tidy_since=aed1f7c types_since=dc27f01
 # The last release has passed clang-tidy, so that its files need no cache.
-readonly tidy_passed=bb4e4b2c
+readonly tidy_passed=32991d30
 # This revision has passed the whole ./dev check32, so that --changed starts there.
 readonly check32_passed=bb4e4b2c
 
