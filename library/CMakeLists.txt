@@ -33,7 +33,7 @@ signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp ../core/predict/trained_inputs.cpp
   MODULES data model_file model json base LINK xxhash)
 set(answer_sources answer_stream alarms/alarms alarms/normal_errors forecasts/forecast_fallback
-  forecasts/forecast_steps intervals/held_out_errors intervals/intervals)
+  forecasts/forecast_steps intervals/error_rows intervals/held_out_errors intervals/intervals)
 list(TRANSFORM answer_sources REPLACE ".+" "../core/predict/\\0.cpp")
 # Only this target needs zlib, libjpeg, libpng, libwebp, libexif, libsndfile, libsoxr, utf8proc and protozero.
 signet_add_library(input

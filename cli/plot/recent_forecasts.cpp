@@ -96,6 +96,7 @@ std::vector<float> ForecastCollector::truth_of(const AnswerBatch& batch, std::si
 
 /// Keeps at least `count` forecasts, and those within `span` and kHorizons of the newest.
 void ForecastCollector::forget(RecentForecasts& log, double span, std::size_t count) const {
+  using recent_forecasts_detail::kHorizons;
   const double first =
       log.x_of(log.made.back()) - std::max(span, kHorizons * last_step_ * log.step_unit);
   while (log.made.size() > count && log.x_of(log.made.front()) < first) log.made.pop_front();

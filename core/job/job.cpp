@@ -169,8 +169,8 @@ Duration evaluation_deadline(const Job& job, std::uint64_t held_out) {
 bool operator==(const Job& a, const Job& b) {
   const auto& [name, seed, data, normalise, follows, distribution, model, start, training, tie,
                weights, feedback, momentum_follows, smoothness_follows, rate, round, stop, state,
-               evaluate, privacy, continues, orthogonal, outcome_follows, has_retired_rule,
-               ignored_keys] = a;
+               evaluate, privacy, continues, orthogonal, outcome_follows, parts_follow,
+               has_retired_rule, ignored_keys] = a;
   return data == b.data && privacy == b.privacy && continues == b.continues &&
          orthogonal == b.orthogonal &&
          job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
@@ -233,6 +233,9 @@ Result<Job> parse(std::string_view text, const std::string& file, JobSource sour
                                           : distribution_of(job, given.has("data.distribution"));
   if (!given.has("round.deadline_min_s")) allow_for_local_steps(job);
   job.outcome_follows = !given.has("vote.outcome");
+  job.parts_follow = external_parameters(job.model) > 0 && !given.has("training.micro_batches");
+  // Each part costs a trainer a backward pass, and a transfer of the whole gradient.
+  if (job.parts_follow) job.training.micro_batches = 2;
   job.momentum_follows = job.normalise == Normalise::Whiten && !given.has("training.momentum");
   job.smoothness_follows = job.normalise == Normalise::Whiten && !given.has("rate.smoothness");
   if (!given.has("rate.smoothness")) derive_smoothness(job);
@@ -283,7 +286,8 @@ Job continued(Job job, const Job& saved) {
   job.normalise_follows = false;
   if (job.momentum_follows) job.training.momentum = saved.training.momentum;
   if (job.smoothness_follows) job.rate.smoothness = saved.rate.smoothness;
-  job.momentum_follows = job.smoothness_follows = false;
+  if (job.parts_follow) job.training.micro_batches = saved.training.micro_batches;
+  job.momentum_follows = job.smoothness_follows = job.parts_follow = false;
   if (job.outcome_follows || !vote_method(saved).may_orthogonalise)
     job.orthogonal = saved.orthogonal;
   if (job.distribution == Distribution::Auto) job.distribution = saved.distribution;

@@ -168,6 +168,8 @@ struct Job {
   bool continues = false;        ///< a retraining starts from the last good model
   bool orthogonal = false;       ///< vote.outcome; see core/vote/orthogonal.hpp
   bool outcome_follows = false;  ///< see with_outcome_for()
+  /// The model is external, and the file omits `training.micro_batches`. A saved run keeps its own.
+  bool parts_follow = false;
   /// A stored job whose voting rule no longer exists; see core/job/retired_keys.hpp. Its other keys
   /// still describe its data and model.
   bool has_retired_rule = false;

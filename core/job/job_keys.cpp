@@ -170,8 +170,11 @@ void add_training(Keys& keys) {
       {"training.batch", "Batch size: samples per agent and vote."}, {1, 65536, "samples"},
       [](auto& job) -> auto& { return job.training.batch; });
   keys.integer(
-      research({"training.micro_batches",
-                "Number of micro-batches per batch, used to estimate how often a sign is wrong."}),
+      research({.path = "training.micro_batches",
+                .description = "Number of micro-batches per batch, used to estimate how often a "
+                               "sign is wrong. For an external model, the default is 2.",
+                .example = "4",
+                .unset_in_sample = true}),
       {2, kMicroBatchesMax, "parts"},
       [](auto& job) -> auto& { return job.training.micro_batches; });
   keys.word<bool>(

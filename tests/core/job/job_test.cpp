@@ -37,6 +37,19 @@ using job_test::check_contradiction;
 using job_test::error_after_smallest;
 using job_test::error_of;
 
+TEST_CASE("an external model's batch has two parts, unless its saved run has more", "[core][job]") {
+  const std::string text = "name = 'x'\nmodel = { type = 'external', parameters = 5 }\n";
+  const Job usual = *parse_job(text, "x.toml");
+  const Job four = *parse_job(text + "training.micro_batches = 4", "x.toml");
+  CHECK(usual.training.micro_batches == 2);
+  CHECK(four.training.micro_batches == 4);
+  CHECK(parse_job(test::smallest_job(), "x.toml")->training.micro_batches == 4);
+  CHECK(parse_job(canonical_text(usual), "saved")->training.micro_batches == 2);
+  CHECK(changed_keys(four, continued(usual, four)).empty());
+  CHECK(changed_keys(usual, continued(four, usual)) ==
+        std::vector<std::string>{"training.micro_batches"});
+}
+
 TEST_CASE("reconstructions and external models are not adapted", "[core][job]") {
   const auto message = [](const std::string& model) {
     return error_of("name = \"x\"\ntraining.adapt = \"yes\"\n" + model).message;
