@@ -59,7 +59,7 @@ step_serve() {
 step_first_job() {
   local seen
   begin_step "init, start, and a prediction at the broker"
-  run_guide predict "$root" docs/predictions.md
+  run_guide predict "$root" docs/model.md
   expect_soon "the service does not wait for its model" 20 status_says signet-predict@room 'waiting for the model'
   in_home "the first job does not start" "signet init $daily_log --label state | sed 's/^name = .*/name = \"room\"/' >room.toml
     signet start room.toml --agents 1 --rounds 200"
@@ -91,8 +91,8 @@ step_second_job() {
 
 step_record() {
   begin_step "a message at the broker is recorded for the agent"
-  run_guide record "$root" docs/recording.md
-  run_guide label "$root" docs/recording.md
+  run_guide record "$root" docs/home-assistant.md
+  run_guide label "$root" docs/home-assistant.md
   expect_soon "the agent's user does not find the label" 30 inside setpriv --reuid=signet-agent --regid=signet-agent --init-groups \
     sh -c 'grep -q occupied /var/lib/signet-agent/records/room/*.jsonl'
   end_step

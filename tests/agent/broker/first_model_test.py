@@ -1,4 +1,4 @@
-"""The commands of docs/first-model.md with three boards, for CSV logs and for the messages of docs/recording.md."""
+"""The commands of docs/first-model.md with three boards, for CSV logs and the messages of docs/home-assistant.md."""
 
 import csv
 import json
@@ -116,7 +116,7 @@ class FirstModel(BrokerScene):
         rng = random.Random(1)
         times = [datetime(2025, 3, 1, tzinfo=timezone.utc) + timedelta(minutes=20 * step) for step in range(14 * 72)]
         self.publish("tele/office/SENSOR", "{}", "-r")
-        recorder = commands("recorder", "recording.md").replace("homeassistant.local", f"127.0.0.1:{self.port}")
+        recorder = commands("recorder", "home-assistant.md").replace("homeassistant.local", f"127.0.0.1:{self.port}")
         self.start(*recorder.split())
         self.wait_for(lambda: any('"meter"' in file.read_text() for file in self.folder.glob("readings/*.jsonl")))
         for board in BOARDS:
@@ -125,9 +125,9 @@ class FirstModel(BrokerScene):
             (folder / "2025-03-01.jsonl").write_text("".join(message(time, rng) for time in times))
             if board == "school":  # It has recorded under a topic of its own.
                 self.shell("sed -i 's#meter#tele/office/SENSOR#' readings/*.jsonl", board)
-                self.shell(commands("repair", "recording.md"), board)
+                self.shell(commands("repair", "home-assistant.md"), board)
             shutil.copytree(folder, self.folder / "boards" / board)
-        self.shell(commands("init", "recording.md"))
+        self.shell(commands("init", "home-assistant.md"))
         self.train("readings")
         line = message(times[-1] + timedelta(minutes=20), rng)
         service = self.predict_after(f"printf %s '{line}' >>readings/2025-03-01.jsonl")

@@ -1,4 +1,4 @@
-"""`signet-agent record` with a real broker, and the commands of docs/recording.md."""
+"""`signet-agent record` with a real broker, and the commands of docs/home-assistant.md."""
 
 import json
 import random
@@ -122,7 +122,7 @@ class Guide(BrokerScene):
 
     def commands(self, page: str, name: str) -> str:
         text = (ROOT / "docs" / page).read_text()
-        return self.local(re.findall(rf"-test: {name} -->\n```sh\n(.*?)```", text, re.S)[0])
+        return self.local(re.findall(rf"(?:device|broker)-test: {name} -->\n```sh\n(.*?)```", text, re.S)[0])
 
     def run_commands(self, commands: str) -> None:
         script, _, unit = commands.partition("systemctl enable --now ")
@@ -166,9 +166,9 @@ class Guide(BrokerScene):
     def test_messages_at_a_broker_become_predictions_at_that_broker(self) -> None:
         rng = random.Random(1)
         folder = self.folder / "signet-agent/records/room"
-        label = self.commands("recording.md", "label")
+        label = self.commands("home-assistant.md", "label")
         self.run_commands(label)
-        self.run_commands(self.commands("recording.md", "record"))
+        self.run_commands(self.commands("home-assistant.md", "record"))
         self.wait_for(lambda: recorded(folder))
         for turn in range(4):
             self.run_commands(label.replace("occupied", "empty") if turn % 2 else label)
@@ -178,9 +178,9 @@ class Guide(BrokerScene):
         self.make_history(folder)
 
         self.start_coordinator()
-        self.run_commands(self.commands("recording.md", "train"))
+        self.run_commands(self.commands("home-assistant.md", "train"))
         self.wait_for_words(self.start_unit("signet-agent"), "the model of run 1 is in use")
-        self.run_commands(self.commands("predictions.md", "predict"))
+        self.run_commands(self.commands("model.md", "predict"))
         self.wait_for_words(self.fleet.daemons[-1], "waiting for new samples")
 
         def predicts(state: str) -> bool:
