@@ -40,12 +40,13 @@ Fields fields_of_schema(std::istream& schema) {
   return fields;
 }
 
-/// The same for rows of the form "| `Table` | `field`, `field` | ...".
+/// The same for the page's list, whose rows have the form "| `Table` | `field`, `field` | ...".
 Fields fields_of_page(std::istream& page) {
   Fields fields;
+  bool is_in_list = false;
   for (std::string line; std::getline(page, line);) {
-    if (!line.starts_with("| `") || std::isupper(static_cast<unsigned char>(line[3])) == 0)
-      continue;
+    if (line.starts_with("## ")) is_in_list = line == "## What a board sends";
+    if (!is_in_list || !line.starts_with("| `")) continue;
     std::istringstream cells(line.substr(0, line.find('|', line.find('|', 1) + 1)));
     std::string table;
     for (std::string gap, name; std::getline(cells, gap, '`') && std::getline(cells, name, '`');)
@@ -74,9 +75,9 @@ TEST_CASE("the fields of a schema are found in any layout", "[tidy]") {
   CHECK(fields_of_schema(schema) == Fields{"A.one", "A.two", "A.body", "B.x_1", "R.more"});
 }
 
-TEST_CASE("the page on security lists exactly the fields that boards send", "[tidy]") {
+TEST_CASE("schemas/README.md lists exactly the fields that boards send", "[tidy]") {
   const std::filesystem::path root(test::kSourceFolder);
-  std::ifstream page(root / "docs/security.md");
+  std::ifstream page(root / "schemas/README.md");
   Fields listed = fields_of_page(page), unlisted;
   REQUIRE(listed.contains("Hello.mean"));
   for (const auto& entry : std::filesystem::recursive_directory_iterator(root / "schemas")) {

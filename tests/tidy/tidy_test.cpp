@@ -111,10 +111,10 @@ TEST_CASE("the tree keeps the rules of the house", "[tidy][slow]") {
   CHECK(findings.empty());
 }
 
-TEST_CASE("every test that the page on security names is there", "[tidy]") {
+TEST_CASE("every test that is named for a guarantee of security is there", "[tidy]") {
   std::string page, tests;
   for (const SourceFile& file : read_tree(test::kSourceFolder)) {
-    if (file.path == "docs/security.md") page = file.text;
+    if (file.path == "tests/system/README.md") page = file.text;
     if (starts_with(file.path, "tests") && is_cpp(file.path)) tests += file.text;
   }
   const std::size_t table = page.find("| guarantee | tests"), end = page.find("\n\n", table);
