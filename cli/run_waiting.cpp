@@ -303,11 +303,11 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
       declined ? "is done, but the boards have declined its model" : ending_text(*ended, boards);
   const std::string offer =
       was_offered ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
-  const ExitCode shown = show_answer(
-      asked.json ? result_json(ended->result, is_good)
-                 : fitted(fmt::format("run {} {}\n{}{}", id, ending, offer,
-                                      closing_lines(briefly, ended->result, boards)),
-                          asked.layout()));
+  const ExitCode shown =
+      show_answer(asked.json ? result_json(ended->result, is_good)
+                             : fitted(fmt::format("run {} {}\n{}{}", id, ending, offer,
+                                                  closing_lines(briefly, ended->result, boards)),
+                                      asked.layout()));
   return code == ExitCode::Done ? shown : code;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// The rules by which a board takes or declines a model; docs/rules.md shows them as a table.
+// The rules by which a board takes or declines a model; docs/rules.md gives their reasons.
 
 #include <cstddef>
 #include <cstdint>

@@ -33,12 +33,13 @@ Error mismatch(const char* option, const std::string& what) {
 Error no_column(const char* option, const TableSurvey& survey, const std::string& name) {
   const std::vector<std::string> names = survey.names();
   if (const auto several = names_ending_with(names, name); !several.empty())
-    return mismatch(option, quoted_text(name) + " fits several columns: " + names_text(several) +
-                                (survey.board_starts.size() > 1
-                                     ? "; give the whole name of one column. If the boards record "
-                                       "this value under different MQTT topics, rename the topics "
-                                       "so that all boards use the same name (docs/recording.md)"
-                                     : "; give the whole name of one"));
+    return mismatch(option,
+                    quoted_text(name) + " fits several columns: " + names_text(several) +
+                        (survey.board_starts.size() > 1
+                             ? "; give the whole name of one column. If the boards record "
+                               "this value under different MQTT topics, rename the topics "
+                               "so that all boards use the same name (docs/home-assistant.md)"
+                             : "; give the whole name of one"));
   std::string advice = advice_on_sensor(survey, name);
   if (const auto meant = config::nearest_word(name, names); meant && advice.empty())
     advice = "did you mean " + quoted_text(*meant) + "?";

@@ -193,7 +193,7 @@ Result<JobDraft> draft_photo_job(const InitCommand& command, const Sources& sour
                          "colour channels, height, width; photos are cropped and scaled"});
   draft.layers = picture_network();
   findings.lines.emplace_back(
-      "a pretrained network (--backbone FILE.onnx) is usually more accurate; see docs/photos.md");
+      "a pretrained network (--backbone FILE.onnx) is usually more accurate; see docs/sound.md");
   return draft;
 }
 

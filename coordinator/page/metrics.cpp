@@ -247,7 +247,8 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
     if (run.good) keep_newer(last_good[run.job]);
   }
   out.begin("job_last_run_good", "gauge",
-            "1 if the job's last run succeeded; 0 if it failed, was withheld, or its model did not "
+            "1 if the job's last run succeeded; 0 if it failed, was withheld or declined, or its "
+            "model did not "
             "clearly beat a trivial baseline.");
   for (const auto& [job, run] : last)
     if (!run->awaits_faults) out.value(run->good ? 1.0 : 0.0, {{"training", job}});

@@ -1,5 +1,5 @@
 // Which model a finished run offers if an earlier round has a better result than the last one.
-// docs/rules.md shows these rules as a table, in the same order.
+// docs/rules.md gives the reasons.
 #pragma once
 
 namespace signet {

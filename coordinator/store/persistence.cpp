@@ -186,7 +186,7 @@ Result<RunState> recover(Store& store, RunPlan plan) {
   if (plan.job.has_retired_rule)
     state.obstacle =
         "its voting rule was removed in version 0.12; to train its model further, begin a new run "
-        "with that file as model.start (docs/older-versions.md)";
+        "with that file as model.start (docs/upgrading.md)";
   if (!saved.normalisation.empty()) {
     auto normalisation = unpack_normalisation(saved.normalisation);
     if (!normalisation) return normalisation.error();

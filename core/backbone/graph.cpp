@@ -31,7 +31,7 @@ constexpr std::int64_t kWindowMax = 64, kChannelsMax = 65536;
 /// Limits of all nodes together, which may share their constants.
 constexpr std::uint64_t kAllChannelsMax = 1 << 22, kAllWeightsMax = kBackboneBytesMax / 4;
 constexpr float kInfinity = std::numeric_limits<float>::infinity();
-constexpr const char* kRemedy = "; docs/photos.md lists the networks and operators that work";
+constexpr const char* kRemedy = "; docs/sound.md lists the networks and operators that work";
 
 /// Converts the nodes of a file in order, and keeps the first error.
 class GraphReader {

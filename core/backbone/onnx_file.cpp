@@ -106,7 +106,7 @@ class Parser {
 
 Error damaged() {
   return make_error(ErrorKind::Malformed, "is damaged, incomplete or not an ONNX file",
-                    "copy or export it again (docs/photos.md)", Cause::Damaged);
+                    "copy or export it again (docs/sound.md)", Cause::Damaged);
 }
 
 Error too_large(std::string_view what) {

@@ -20,7 +20,8 @@ inline constexpr std::size_t kDirectionSamplesMin = 200;
 void use_common_deviation(const DataSummary& summary, Normalisation& scales);
 
 /// The principal components of a board's rows, after a normalisation by rounded(`own`) and to the
-/// length 1. Each is as long as the deviation of the unscaled rows along it. None with too few samples.
+/// length 1. Each is as long as the deviation of the unscaled rows along it. None with too few
+/// samples.
 Directions main_directions(const Dataset& data, const DataSummary& own, bool common_scale);
 
 /// Sets the whitening of `run`. A board's weight and spread count at most as four times those of

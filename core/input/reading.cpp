@@ -88,12 +88,13 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
     }
   }
   if (absent.empty() || present.empty()) return {};
-  return error_in({sources.files.front().path}, ErrorKind::Mismatch,
-                  "none of the data files have the sensor " + quoted_text(absent[0]) +
-                      "; their sensors are " + names_text(present),
-                  "correct the job or the files (docs/recording.md), or use data.rename in the "
-                  "board's agent.toml",
-                  Cause::ColumnNotInHeader);
+  return error_in(
+      {sources.files.front().path}, ErrorKind::Mismatch,
+      "none of the data files have the sensor " + quoted_text(absent[0]) + "; their sensors are " +
+          names_text(present),
+      "correct the job or the files (docs/home-assistant.md), or use data.rename in the "
+      "board's agent.toml",
+      Cause::ColumnNotInHeader);
 }
 
 /// Reads the tables of periods, if the pass uses them. An anomaly model only minds an error in

@@ -73,7 +73,7 @@ void add_normalise(Keys& keys) {
            "targets with its own statistics. \"level\": each board subtracts its own normal level, "
            "and the scale is shared (docs/faults.md). \"whiten\": also shrinks the strongest "
            "directions of "
-           "the inputs, which saves rounds (docs/learning.md). \"none\": no standardisation.",
+           "the inputs, which saves rounds (docs/init.md). \"none\": no standardisation.",
        .example = "\"feature\"",
        .default_text = "\"feature\" for csv and npy data if model.input has one dimension or if "
                        "data.window is set; otherwise \"all\"",

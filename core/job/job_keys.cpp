@@ -147,7 +147,7 @@ Key<Job> feedback_key() {
   KeyInfo info{
       "vote.feedback",
       "\"rotated\" is the voting rule for slow links: boards take local steps between votes, so a "
-      "quarter of stop.rounds is usually enough (docs/learning.md). With \"carry\", each agent "
+      "quarter of stop.rounds is usually enough (docs/init.md). With \"carry\", each agent "
       "adds the rounding error of its vote to later rounds from the start. With \"none\", it never "
       "does.",
       "\"rotated\""};
@@ -189,7 +189,7 @@ void add_training(Keys& keys) {
   keys.word<bool>(
       {.path = "training.adapt",
        .description = "Each board trains a copy of the shared model on its own samples, and keeps "
-                      "that copy as its model (docs/learning.md).",
+                      "that copy as its model (docs/init.md).",
        .example = "\"yes\"",
        .default_text = "\"no\"",
        .omit_default = true,
@@ -278,7 +278,7 @@ void add_rate(Keys& keys) {
                 "How the learning rate is chosen. \"guarded\": computed by the equation in "
                 "docs/voting.md, with a safeguard; \"paper\": computed by that equation alone; "
                 "\"fixed\": always rate.value; \"inverse_sqrt\": rate.value / sqrt(stop.rounds), "
-                "as in Theorem 1 of the paper (docs/paper.md); \"cosine\": cosine decay from "
+                "as in Theorem 1 of the paper (docs/results.md); \"cosine\": cosine decay from "
                 "rate.value to 0."}),
       {{"guarded", ControllerKind::Guarded},
        {"paper", ControllerKind::Paper},

@@ -12,7 +12,7 @@
 
 namespace signet {
 
-/// The private votes that a board may have sent, over all runs. docs/files.md has its format.
+/// The private votes that a board may have sent, over all runs. docs/formats.md has its format.
 class Ledger {
  public:
   static constexpr std::size_t kRunsMax = 4096;

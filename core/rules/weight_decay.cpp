@@ -8,7 +8,7 @@
 namespace signet {
 
 float default_weight_decay(const Job& job, double samples) {
-  // docs/methods.md explains the values.
+  // docs/voting.md explains the values.
   constexpr double kPrior = 3, kMost = 1e-3, kLeastOfEndless = 1e-4;
   if (!vote_method(job).has_default_decay || job.training.weight_decay || !job.start.empty())
     return 0;

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Injects one fault in each of many short runs, and prints its cost. See ./dev help all and docs/reliability.md.
+"""Injects one fault in each of many short runs, and prints its cost. See ./dev help all and docs/checks.md.
 
 The cost is the longest time without a new round while the fault lasts; waits are the defaults of a job.
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Attacks on the port of a coordinator while its agents train. See ./dev help all and docs/reliability.md.
+"""Attacks on the port of a coordinator while its agents train. See ./dev help all and docs/checks.md.
 
 Each attack is a process of its own (hostile_peer.cpp) for some seconds. The coordinator's memory must stay within a
 bound, what was refused must be counted, and the run must go on: during the attack at a part of its pace (but for a message

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""kill -9 at random instants: coordinators, agents, both. See ./dev help all and docs/reliability.md.
+"""kill -9 at random instants: coordinators, agents, both. See ./dev help all and docs/checks.md.
 
 A fifth of the kills each hit the coordinator alone with state.durability "round", with "snapshot", and with a carry. No
 vote is lost then, so the digest must be that of a run to which nothing happened. The others hit agents, and both.

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """An agent that is told no address finds its coordinator by Avahi, and again when the coordinator's address changes.
 
-See ./dev help all and docs/reliability.md. Needs root. Two machines, each of namespaces: network, host name, and a /run of
+See ./dev help all and docs/checks.md. Needs root. Two machines, each of namespaces: network, host name, and a /run of
 its own with a system bus and an Avahi daemon, as the packages of Debian have them.
 """
 import os

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """One run through bad networks: each agent in a network namespace of its own, a TUN wire from each to the coordinator's.
 
-See ./dev help all and docs/reliability.md. Needs root. The scenarios are parts of one run, in order: after each the wires
+See ./dev help all and docs/checks.md. Needs root. The scenarios are parts of one run, in order: after each the wires
 are good again and all agents must be back; at the end all replicas must be equal.
 """
 import os

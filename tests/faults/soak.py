@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Full speed with churn: does anything grow? See ./dev help all and docs/reliability.md.
+"""Full speed with churn: does anything grow? See ./dev help all and docs/checks.md.
 
 A coordinator and two agents that stay; two that are killed and started again, and guests of eight names that join,
 and leave or are killed. Memory, descriptors and the state file are sampled; after the warm-up they must be flat, or

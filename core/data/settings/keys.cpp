@@ -356,7 +356,7 @@ std::vector<DataKey> make_keys() {
        .formats = {"images"},
        .since = 2,
        .help = "Pretrained network (.onnx) that turns each photo into input features; see "
-               "docs/photos.md. The path is relative to the job file. Agents get the file from the "
+               "docs/sound.md. The path is relative to the job file. Agents get the file from the "
                "coordinator.",
        .example = R"("mobilenet.onnx")",
        .in_model = false},

@@ -13,7 +13,7 @@ namespace signet {
 /// The default for votes on gradients. With equation (1) alone, a large gradient leads to a large
 /// step, and this to a larger gradient. Besides, its sum measures how steep the loss is, not how
 /// far the parameters may move. Therefore the rate is the geometric mean of a measured and a
-/// constant rate. docs/paper.md has the measurements.
+/// constant rate. docs/results.md has the measurements.
 class GuardedRate final : public RateController {
  public:
   GuardedRate(const RateSpec& spec, std::size_t dimension, std::uint64_t rounds,

@@ -9,7 +9,7 @@ image:
   pullSecrets: []  # such as [{name: registry}]
 
 coordinator:
-  # Any keys of coordinator.toml but `listen`. They are stored in a ConfigMap, which is not secret.
+  # Any keys of coordinator.toml but `listen`. They are stored in a Secret.
   config: {}
   # The volume with the fleet, its key, the runs and the models. It outlasts `helm uninstall`.
   storage:

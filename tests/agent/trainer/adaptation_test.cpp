@@ -78,7 +78,7 @@ std::string refusal(const Job& job, const std::vector<float>& shared, const Data
   return copy ? "" : copy.error().message;
 }
 
-/// The recipe of docs/learning.md for line_job().
+/// The recipe of docs/init.md for line_job().
 std::vector<double> by_definition(const Job& job, const std::vector<float>& shared,
                                   const std::vector<float>& x, std::span<const float> y) {
   const std::size_t steps = std::min<std::size_t>(300, x.size() / 2);

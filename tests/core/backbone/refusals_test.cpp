@@ -33,7 +33,7 @@ TEST_CASE("all unsupported operators of a backbone are named", "[core][backbone]
   net.node("Softmax", {net.node("GlobalAveragePool", {x})});
   CHECK(refusal(net.file()) ==
         "has unsupported operators before its last global average pooling: 'Erf', 'Slice'; "
-        "docs/photos.md lists the networks and operators that work");
+        "docs/sound.md lists the networks and operators that work");
 }
 
 TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {

@@ -79,11 +79,13 @@ TEST_CASE("no direction is a copy of an odd row", "[core][data]") {
   const Directions found = main_directions(data, data.summarise(kWide), false);
   REQUIRE(found.units.size() == kDirectionsMax);
   const auto dot = [](const auto& a, const auto& b) {
-    return std::inner_product(a.begin(), a.end(), b.begin(), 0.0, std::plus(), std::multiplies<double>());
+    return std::inner_product(a.begin(), a.end(), b.begin(), 0.0, std::plus(),
+                              std::multiplies<double>());
   };
   for (std::size_t first = 0; first < found.entries.size(); first += kWide) {
     const auto direction = std::span(found.entries).subspan(first, kWide);
-    CHECK(std::abs(dot(direction, odd)) / std::sqrt(dot(direction, direction) * dot(odd, odd)) < 0.4);
+    CHECK(std::abs(dot(direction, odd)) / std::sqrt(dot(direction, direction) * dot(odd, odd)) <
+          0.4);
   }
 }
 

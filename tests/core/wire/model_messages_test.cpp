@@ -12,8 +12,9 @@ Result<ModelMessage> received(const ModelMessage& message) {
 }
 
 TEST_CASE("messages about models arrive whole", "[wire]") {
-  const BoardModel model{"room", 7,    OfferOutcome::Declined, "it is worse", RunId{2}, "1",
-                         1000,   {0.5, 1.5, 2.5},        0.25,          0.75,     48};
+  const BoardModel model{"room", 7,    OfferOutcome::Declined, "it is worse", RunId{2},
+                         "1",    1000, {0.5, 1.5, 2.5},        0.25,          0.75,
+                         48};
   const std::vector<ModelMessage> messages{
       ModelOffers{"ada", RunId{3}, 5, {{7, "room", RunId{3}, "2", 99, 1000, 400, true}}},
       ModelOffers{"ada", {}, 0, {}, {"old", "older"}}, ModelRequest{7, 65536, 4096},

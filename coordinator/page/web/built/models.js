@@ -19,7 +19,6 @@ function offerText({ state, offered, reason }) {
         case "declined": return `Declined run ${offered}: ${reason}`;
         case "held_back": return `Run ${offered} is held back: ${reason}`;
         case "pending": return `Run ${offered} is offered`;
-        case "unchecked": return "The job's first model, saved during its run without a check";
         case "private": return `Private: it ${offered === "" ? "" : `has received run ${offered}, and `}does not say which model it uses`;
         case "current":
         case "other_data": return "";
