@@ -292,17 +292,18 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const std::string id = std::to_string(number);
   auto ended = await_end(briefly, id);
   if (!ended) return answer_failed(ended.error());
-  const bool was_offered = code_of(*ended) == ExitCode::Done && !ended->result.awaits_faults;
   // A board's decision brings its report of alarms, so the health is asked for afterwards.
   const std::vector<BoardModelsAnswer> boards = await_boards(briefly, id);
   ended->result.traffic = latest_traffic(briefly, ended->result);
-  const bool declined = was_offered && is_declined(briefly, ended->result);
-  const bool is_good = was_offered && !declined;
+  // Quick boards have declined a run before its result is read, which then is not good.
+  const bool declined = is_declined(briefly, ended->result);
+  const bool is_good =
+      !declined && code_of(*ended) == ExitCode::Done && !ended->result.awaits_faults;
   const ExitCode code = declined ? ExitCode::RunUseless : code_of(*ended);
   const std::string ending =
       declined ? "is done, but the boards have declined its model" : ending_text(*ended, boards);
   const std::string offer =
-      was_offered ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
+      is_good || declined ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
   const ExitCode shown =
       show_answer(asked.json ? result_json(ended->result, is_good)
                              : fitted(fmt::format("run {} {}\n{}{}", id, ending, offer,

@@ -113,13 +113,15 @@ Result<Learner> plain_learner(const Job& job, const std::string& name, BoardData
   return Learner::create(job, name, std::move(*data));
 }
 
-/// The data paths of the board's jobs besides `job`. Their models show which ones it has.
+/// The data paths of the board's jobs besides `job`. Their models show which ones it has, also if
+/// none of them is in use yet.
 std::map<std::string, std::string> other_jobs(const AgentConfig& config, const std::string& job,
                                               const std::string& agent_name) {
   std::map<std::string, std::string> paths = config.job_paths;
   if (config.model.every == Duration::zero()) paths[""] = config.data_path;
-  for (const ModelLabels& model : BoardModels(config.model, agent_name).in_use())
-    paths.try_emplace(model.text("job"), config.data_path);
+  for (const std::string& file : BoardModels(config.model, agent_name).list())
+    if (const auto model = read_labels(file); model && !model->text("job").empty())
+      paths.try_emplace(model->text("job"), config.data_path);
   paths.erase(job);
   return paths;
 }

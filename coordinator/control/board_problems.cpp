@@ -41,10 +41,12 @@ class Search {
     return connection != nullptr && connection->is_connected(facts_.now) ? connection : nullptr;
   }
 
-  /// It has not had the time to return since the coordinator started or woke.
-  bool is_reconnecting(const std::string& board) const {
+  /// It has not had the time to return since the coordinator started or woke. A near board that
+  /// was off during the last run has had that time.
+  bool is_reconnecting(const std::string& board, const JobBoard& member) const {
     const Connection* connection = facts_.connections.find(board);
-    if (connection != nullptr && connection->peer.empty() && connection->is_returning(facts_.now))
+    if (connection != nullptr && connection->peer.empty() && connection->is_returning(facts_.now) &&
+        member.last.attendance.absence != Absence::Off)
       return true;
     const auto& boards = facts_.deployments.record().boards;
     return connection_of(board) == nullptr && boards.contains(board) && boards.at(board).is_far &&
@@ -63,7 +65,7 @@ class Search {
     if (job_.good_run != 0 && job_.last.needs_all && !member.in_model)
       add(Problem::NotInModel, board, "", false);
     const Connection* connection = connection_of(board);
-    if (is_reconnecting(board)) return add(Problem::Reconnecting, board, "", false);
+    if (is_reconnecting(board, member)) return add(Problem::Reconnecting, board, "", false);
     if (connection == nullptr) return add(Problem::Absent, board);
     if (!member.last.attendance.took_part()) look_at_absence(board, member);
     const bool was_odd = member.last.odd && member.last.attendance.took_part();

@@ -407,11 +407,13 @@ JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
                           const std::map<Problem, Affected>& boards) {
   using namespace remedies_detail;
   const bool boards_have_remedy = std::ranges::any_of(boards, [](const auto& one) {
-    return one.first == Problem::Reconnecting ||
-           (one.first >= Problem::Absent && one.first <= Problem::MissesRuns &&
-            !one.second.urgent.empty());
+    return one.first >= Problem::Absent && one.first <= Problem::MissesRuns &&
+           !one.second.urgent.empty();
   });
-  auto [cause, remedy, command] = of_run(run, deployments, boards_have_remedy);
+  const bool awaits_boards = boards.contains(Problem::Reconnecting);
+  auto [cause, remedy, command] = of_run(run, deployments, boards_have_remedy || awaits_boards);
+  if (awaits_boards && !boards_have_remedy && remedy.empty())
+    remedy = "Start the job again when its boards have reconnected.";
   const bool needs_action = boards_have_remedy || !remedy.empty();
   const JobRecord* job = deployments.job(run.job);
   if (needs_action && (job == nullptr || job->good_run == 0)) {

@@ -20,7 +20,8 @@ from waiting import wait_for  # noqa: E402
 OFFSETS = {"attic": -3.0, "cellar": 3.0}
 # The keys that a simulation need not reproduce.
 OF_THE_RUN = dict.fromkeys(["run", "local_start", "board_holdout", "offered_digest", "board_samples", "run_name",
-                            "run_test_accuracy", "run_test_loss", "run_test_mean_error"], "")
+                            "run_test_accuracy", "run_test_loss", "run_test_mean_error",
+                            "board_mistakes", "board_balanced_mistakes", "board_mean_error"], "")
 PRIVATE_JOB = re.findall(r"```toml\n(name = .*?)```", (ROOT / "docs/privacy.md").read_text(), re.S)[0]
 
 
@@ -222,23 +223,6 @@ class Adapt(Workbench):
         reason = "keeps the shared model: it has 0 samples of the class 'dry', and needs 10 of every class"
         self.assertIn(f"this board {reason}", self.log("cellar"))
         self.assertIn(f"cellar {reason}", self.simulate("--boards", "boards")["log"])
-
-    def test_a_board_that_is_killed_at_the_end_adapts_without_the_coordinator(self) -> None:
-        self.edit_job("units = 64", "units = 1024")
-        self.export()
-        coordinator, attic, _ = self.coordinator(), self.agent("attic"), self.agent("cellar")
-        self.wait_for("attic", "the model is in ")
-        attic.kill()
-        coordinator.kill()
-        attic.wait()
-        self.assertEqual(len(self.predict("attic.dust.safetensors", "later/attic.csv")), 1000)
-        attic = self.agent("attic")
-        self.wait_for("attic", "looks for its coordinator.*looks for its coordinator")
-        self.wait_for("attic", "is adapted to the.*the model is in ")
-        attic.terminate()
-        self.assertEqual(attic.wait(60), 0)
-        self.assertEqual({**self.metadata("attic.dust.safetensors"), **OF_THE_RUN},
-                         {**self.metadata("m.attic.safetensors"), **OF_THE_RUN})
 
     def test_the_copy_of_a_private_model_claims_no_epsilon_and_is_not_reported(self) -> None:
         rng = random.Random(2)

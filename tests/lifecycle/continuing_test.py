@@ -97,7 +97,10 @@ class Continuing(FleetCase):
         write(self.fleet.log("b"), rows(1500, "b") + "9,9,empty\n" * 60)
         write(self.fleet.path("fault.csv"), "u,level\n9,9\n")
         self.assertIn("busy", self.fleet.signet("predict", self.fleet.model("a"), "fault.csv").stdout)
-        self.assertEqual(self.rounds(shared), 100)
+        self.fleet.await_boards()
+        # The boards compare only on held-out samples, so they may decline the model.
+        self.assertIn("run 2 is done", self.fleet.signet("start", "job.toml", "--wait").stdout)
+        self.assertEqual(self.fleet.ask("status")["round"], 100)
         self.assertIn("empty", self.fleet.signet("predict", "runs/2/offered", "fault.csv").stdout)
 
     def test_rotated_votes_keep_their_batch_and_a_tenth_of_the_step(self):

@@ -75,13 +75,15 @@ class FleetCase(unittest.TestCase):
         return done.stdout
 
     def offer_weak(self, *changes):
-        """A much weaker model may have lost a class, and then reaches the boards only by `deploy`."""
+        """A much weaker model may have lost a class, and then reaches the boards only by `deploy`.
+        Otherwise they decline it."""
         self.write_job(*changes)
         self.fleet.await_boards()
         done = self.fleet.signet("start", "job.toml", "--wait")
-        if done.returncode != 0:
-            self.assertIn("is withheld", done.stdout)
+        if "is withheld" in done.stdout:
             self.fleet.ask("deploy", self.fleet.ask("status")["id"])
+        elif done.returncode != 0:
+            self.assertIn("is done, but the boards have declined its model", done.stdout)
         self.fleet.decisions()
 
     def train_and_lose(self, board, changes):
@@ -163,7 +165,8 @@ class Retraining(FleetCase):
                 wait_for("rounds", lambda: self.fleet.ask("status")["training_s"] > 0.5)
                 self.fleet.ask("stop")
                 self.assertEqual(waiting.wait(), STOPPED)
-        wait_for("the first model of the other job", lambda: os.path.exists(self.fleet.model("a", "other")), 0.05)
+        wait_for("the file of the other job", lambda: os.path.exists(self.fleet.model("a", "other.training")), 0.05)
+        self.assertFalse(os.path.exists(self.fleet.model("a", "other")))
         write(self.fleet.log("a"), rows(1500, 1, wrong=1))
         self.fleet.agents["a"].kill()
         self.assertIn("not clearly better than the trivial answer", self.train(code=USELESS))
@@ -341,11 +344,11 @@ class Retraining(FleetCase):
                     "model.loss": '"mean_squared_error"'})
         self.assertIn("another task", self.await_state("a", "current")["reason"])
 
-    def test_a_model_that_follows_a_lasting_change_is_taken(self):
+    def test_a_model_that_follows_a_lasting_change_is_taken_once_it_is_better(self):
         """Two thirds of the second log are from before the change, and there the old model is exact."""
         dice = random.Random(1)
         lines = ["time,u,y\n"]
-        for minute in range(120 * 60):
+        for minute in range(240 * 60):
             u = dice.gauss(0, 1)
             time = f"2025-01-{1 + minute // 1440:02} {minute // 60 % 24:02}:{minute % 60:02}"
             lines.append(f"{time},{u:.3f},{u if minute < 80 * 60 else -u:.3f}\n")
@@ -354,9 +357,11 @@ class Retraining(FleetCase):
         self.open()
         self.add("a", text="".join(lines[:1 + 80 * 60]))
         self.train(job)
+        write(self.fleet.log("a"), "".join(lines[:1 + 120 * 60]))
+        self.assertIn("a much worse night than the last good one: 'a'", self.train(job, code=USELESS))
         write(self.fleet.log("a"), "".join(lines))
         self.train(job)
-        self.assertEqual(self.states(), {"a": ("current", "2")})
+        self.assertEqual(self.states(), {"a": ("current", "3")})
 
     def test_a_board_prints_the_balanced_accuracy_by_which_it_decides(self):
         self.open("a")
@@ -396,7 +401,7 @@ class Retraining(FleetCase):
         self.open("a", "b", "c")
         self.train()
         self.spoil_unit("b")
-        self.assertIn("odd data: 'b'\n", self.train())
+        self.assertRegex(self.train(), "odd data: 'b'[;\n]")
         self.assertIn(self.states()["b"], [("current", "2"), ("declined", "1")])
 
     def test_a_short_log_does_not_keep_a_model_of_another_unit(self):
@@ -420,11 +425,11 @@ class Retraining(FleetCase):
             return "time,kw\n" + "".join(f"2025-01-{1 + hour // 24:02} {hour % 24:02}:00,"
                                          f"{size * (hour % 24 + dice.gauss(0, 1)):.3f}\n" for hour in range(28 * 24))
 
-        def train(job):
+        def train(job, code=0):
             write(self.fleet.path("job.toml"), job)
             self.fleet.await_boards()
             done = self.fleet.signet("start", "job.toml", "--wait", "--agents", "4", "--rounds", "100")
-            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
             return done.stdout
 
         self.open()
@@ -433,7 +438,7 @@ class Retraining(FleetCase):
         job = self.fleet.signet("init", self.fleet.log("a"), "--name", "j", "--forecast", "kw", "--ahead", "1h").stdout
         self.assertNotIn("odd data", train(job))
         write(self.fleet.log("a"), loads(1000))
-        self.assertIn("odd data: 'a'\n", train(job))
+        self.assertRegex(train(job, USELESS), "run 2 was declined by .*; odd data: 'a'[;\n]")
         self.assertNotEqual(self.states()["a"][0], "held_back")  # The last house that heats is as far.
         self.assertRegex(self.fleet.signet("agents").stdout, r"\na .*its values vary far more")
         self.assertNotIn("odd data", train(job.replace("[data]\n", '[data]\nnormalise = "board"\n')))
@@ -496,10 +501,10 @@ class Retraining(FleetCase):
         self.fleet.ask("deploy", "1")
         self.assertEqual(self.states(), {"a": ("current", "1")})
 
-    def test_a_board_without_labels_takes_each_offer(self):
+    def test_a_board_without_labels_takes_what_the_others_have_not_declined(self):
         self.open("a")
         self.add("unlabelled", text="u,level\n1,2\n")
-        for changes, state in (([WEAK], ("current", "1")), ([], ("current", "2")), ([WEAK], ("current", "3"))):
+        for changes, state in (([WEAK], ("current", "1")), ([], ("current", "2")), ([WEAK], ("declined", "2"))):
             self.offer_weak(*changes)
             self.assertEqual(self.states()["unlabelled"], state)
 

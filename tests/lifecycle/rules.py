@@ -96,13 +96,13 @@ def model_of(board: Board, run: str) -> Model:
 
 
 def check_stopped_board(fleet: Fleet, board: Board) -> None:
-    """It has a usable model of its run, and a usable one under the name that programs know."""
+    """It has a usable model of its run, and each model in use has a copy under the name that programs know."""
     if not has_model(fleet, board):
         return
     model = model_of(board, board.run)
     require(len(fleet.signet("predict", model.path, fleet.test_table).splitlines()) > 50, f"{model.path} is of no use")
-    if board.newest:
-        models = models_in(board.folder)
+    models = models_in(board.folder)
+    if board.newest and any(other.is_offered for other in models.values()):
         newest = models[board.newest]
         require(any(other.content == newest.content for name, other in models.items() if name != board.newest),
                 f"{newest.path} is not the copy of a job's model")

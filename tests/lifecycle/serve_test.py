@@ -134,7 +134,7 @@ class Serve(unittest.TestCase):
         shutil.rmtree(os.path.dirname(two["model"]))
         self.served.await_status("the deleted run to go", id="1")
         self.fleet.end_coordinator(signal.SIGTERM)
-        self.assertEqual(json.loads(self.fleet.signet("runs", "1", "--json")), {"runs": [one]})
+        self.assertEqual(json.loads(self.fleet.signet("runs", "1", "--json")), {"runs": [one], "differing_keys": []})
 
     def test_the_number_of_a_deleted_run_is_not_used_again(self) -> None:
         def train() -> str:

@@ -189,7 +189,7 @@ class SmallStudiesTest(unittest.TestCase):
         [digest] = re.findall(rb'"digest": ?"\w+"', trained.shared.read_bytes())
         for path in trained.in_use.values():
             self.assertIn(digest, path.read_bytes())
-            self.assertEqual(b"offered_digest" in path.read_bytes(), trained.is_offered)
+            self.assertIn(b"offered_digest", path.read_bytes())
         return trained
 
     def test_sets_takes_the_models_that_the_boards_use(self):

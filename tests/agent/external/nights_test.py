@@ -45,10 +45,10 @@ class Nights(unittest.TestCase):
             for night in 1, 2:
                 logs = [fleet.folder / f"{board}-trainer.log" for board in fleet.agents]
                 wait_for(lambda: all(log.read_text().count("waiting for") >= night for log in logs), "idle trainers")
-                fleet.write("target.txt", str(10 * night))
+                fleet.write("target.txt", str(10 + night))
                 fleet.train(night)
                 for board in fleet.agents:
-                    rounds = [number for number, target in fleet.rounds_of(board) if target == 10 * night]
+                    rounds = [number for number, target in fleet.rounds_of(board) if target == 10 + night]
                     self.assertEqual(sorted(set(rounds))[:ROUNDS], list(range(ROUNDS)), board)
             self.assertNotIn("anomaly", (fleet.folder / "coordinator.log").read_text())
 
