@@ -302,8 +302,8 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   const ExitCode code = declined ? ExitCode::RunUseless : code_of(*ended);
   const std::string ending =
       declined ? "is done, but the boards have declined its model" : ending_text(*ended, boards);
-  const std::string offer =
-      is_good || declined ? offer_summary(boards, id) : "no earlier model on the boards is replaced\n";
+  const std::string offer = is_good || declined ? offer_summary(boards, id)
+                                                : "no earlier model on the boards is replaced\n";
   const ExitCode shown =
       show_answer(asked.json ? result_json(ended->result, is_good)
                              : fitted(fmt::format("run {} {}\n{}{}", id, ending, offer,

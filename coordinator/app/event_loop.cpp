@@ -88,8 +88,8 @@ void EventLoop::wait() {
 /// The steady clock stands still while the machine sleeps. If the calendar is set forward instead,
 /// a run waits for its far boards for some minutes at most.
 void EventLoop::look_for_sleep() {
-  const auto now = std::chrono::system_clock::now();
-  const auto passed = std::chrono::duration_cast<Duration>(now - std::exchange(turned_at_, now));
+  const std::int64_t now = unix_time();
+  const Duration passed = std::chrono::seconds(now - std::exchange(turned_at_, now));
   if (passed > Lifecycle::kTickMax) life_.wake(steady_now(), passed);
 }
 

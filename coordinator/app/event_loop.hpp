@@ -10,6 +10,7 @@
 
 #include "coordinator/app/service.hpp"
 #include "coordinator/daemon/agent_port.hpp"
+#include "coordinator/daemon/calendar.hpp"
 #include "coordinator/daemon/memory_guard.hpp"
 #include "coordinator/daemon/sleep_guard.hpp"
 #include "coordinator/daemon/waiting_view.hpp"
@@ -110,7 +111,7 @@ class EventLoop {
   std::unique_ptr<Training> training_;
   ExitCode code_ = ExitCode::Done;
   Status ports_;
-  std::chrono::system_clock::time_point turned_at_ = std::chrono::system_clock::now();
+  std::int64_t turned_at_ = unix_time();
   Lifecycle::Phase shown_phase_ = Lifecycle::Phase::Idle;  // on the page
   Instant looked_at_{};                                    // for closed connections
   std::string counted_run_;  // StatusAnswer::run of the finished run that the traffic belongs to

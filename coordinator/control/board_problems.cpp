@@ -122,7 +122,7 @@ class Search {
 
   bool is_old_offer(const std::string& board) const {
     const ModelOffer& offer = facts_.deployments.newest_for(board).at(name_)->offer;
-    return facts_.time - offer.time() >= kArrivalMax.count();
+    return facts_.time - offer.made_s() >= kArrivalMax.count();
   }
 
   /// If most boards keep their models, the job does not learn any more.

@@ -54,7 +54,8 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
       job != nullptr ? board_problems(facts, name, *job, is_bad) : std::map<Problem, Affected>();
   std::vector<JobProblem> problems;
   if (is_bad) problems.push_back(problem_of_run(*last, facts.deployments, boards));
-  if (const SavedOffer* declined = is_bad ? nullptr : facts.deployments.declined_offer(name))
+  const SavedOffer* declined = facts.deployments.declined_offer(name);
+  if (!is_bad && job != nullptr && declined != nullptr)
     problems.push_back(problem_of_review(*declined, *job));
   // Only the wait of a first run has no end.
   if (job == nullptr && runs.waiting != nullptr)

@@ -78,7 +78,7 @@ bool OfferServer::close_reviews(Instant now, std::int64_t time) {
   bool has_closed = false;
   for (const SavedOffer& saved : deployments_.record().offers) {
     if (saved.offer.review != OfferReview::Open ||
-        (time - saved.offer.time() < kWaitMaxS && awaits_a_board(saved, now)))
+        (time - saved.offer.made_s() < kWaitMaxS && awaits_a_board(saved, now)))
       continue;
     deployments_.close_review(saved.offer.id);
     has_closed = true;

@@ -1,7 +1,6 @@
 #include "core/job/external_model.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -10,6 +9,7 @@
 #include "core/base/error.hpp"
 #include "core/config/checks.hpp"
 #include "core/data/names.hpp"
+#include "core/input/bytes/file_names.hpp"
 #include "core/model/file/external_file.hpp"
 #include "core/model/shape.hpp"
 #include "core/model/spec.hpp"
@@ -68,8 +68,8 @@ Status complete_parameters(config::Table& model, std::size_t line, const std::st
     problems.add(line, "model.parameters",
                  "is missing; set model.start to a file from signet.save() in signet.py, which "
                  "also gives this number");
-  } else if (const auto count =
-                 parameters_in(std::filesystem::path(file).parent_path() / *name, read_file)) {
+  } else if (const auto count = parameters_in(
+                 name->starts_with('/') ? *name : folder_part(file) + *name, read_file)) {
     add_unless_given(model, "parameters", {*count, line});
   } else {
     problems.add(start->line, "model.start", count.error().message);

@@ -44,8 +44,9 @@ struct ModelOffer {
   OfferReview review = OfferReview::None;
   std::optional<double> first_loss = {};  ///< of an untrained model: the scale of the job's losses
 
-  /// Of the offer, in seconds since 1970. Its id is that time in milliseconds, or a little more.
-  std::int64_t time() const { return static_cast<std::int64_t>(id / 1000); }
+  /// When the offer was made, in seconds since 1970. Its id is that time in milliseconds, or a
+  /// little more.
+  std::int64_t made_s() const { return static_cast<std::int64_t>(id / 1000); }
   bool operator==(const ModelOffer&) const = default;
 };
 

@@ -1,8 +1,8 @@
 """A PyTorch trainer for features.py. Arguments: MODEL, "tensors" or "loader", SEED, BATCHES, and the agent's pid.
 
-It times BATCHES batches of the plain loop, saves the starting model, and then trains under Signet. figures.json gets the
-parameters and the plain loop's time for a batch. marks.txt gets a line for each forward pass: the samples before it, and
-the processor time of trainer and agent."""
+It times BATCHES batches of the plain loop, saves the starting model, and then trains under Signet. figures.json gets
+the parameters and the plain loop's time for a batch. marks.txt gets a line for each forward pass: the samples before
+it, and the processor time of trainer and agent."""
 from __future__ import annotations
 
 import itertools
@@ -32,7 +32,8 @@ def network(name: str) -> tuple[list[Any], tuple[int, ...]]:
     if name == "lstm":
         return [LastState(6, 64, batch_first=True), nn.Linear(64, CLASSES)], (48, 6)
     if name == "cnn":
-        blocks = [[nn.Conv2d(inputs, outputs, 3), nn.ReLU(), nn.MaxPool2d(2)] for inputs, outputs in ((1, 16), (16, 32))]
+        blocks = [[nn.Conv2d(inputs, outputs, 3), nn.ReLU(), nn.MaxPool2d(2)]
+                  for inputs, outputs in ((1, 16), (16, 32))]
         return [*blocks[0], *blocks[1], nn.Flatten(), nn.Linear(32 * 5 * 5, CLASSES)], (1, 28, 28)
     widths = {"dense10k": [30, 100, 60], "dense1m": [780, 720, 600], "dense10m": [780, 2040, 2040, 2040]}[name]
     hidden = [layer for pair in itertools.pairwise(widths) for layer in (nn.Linear(*pair), nn.ReLU())]

@@ -156,7 +156,7 @@ def time_task(bench: Bench, task: str) -> None:
 
 def time_model(bench: Bench, task: str, model: Path, limit: tuple[float, str]) -> None:
     kind = TASKS[task][0]
-    given = [model, bench.data(kind), *(["--coverage", "0.8"] if task in ("forecast", "curve") else [])]
+    given = [str(model), str(bench.data(kind)), *(["--coverage", "0.8"] if task in ("forecast", "curve") else [])]
     bench.command(f"predict/{task}", limit, "signet", "predict", *given)
     bench.command(f"evaluate/{task}", limit, "signet", "evaluate", *given)
     bench.command(f"plot/{task}", limit, "signet", "evaluate", *given, "--plot", "plot.svg", writes="plot.svg")
@@ -244,7 +244,8 @@ USES: list[tuple[Callable[[Bench, str], None], str, list[str]]] = [
     *((time_start, name, [f"start/{name}"]) for name in ("signet", "signet-agent", "signet-coordinator")),
     *((time_reading, kind, [f"{row}/{kind}" for row in ("read", "init", "doctor")])
       for kind in KINDS if kind not in ("unlabelled", "faults", "vibration")),
-    *((time_task, task, [f"{row}/{task}" for row in TASK_ROWS if row != "label" or task == "faults"]) for task in TASKS),
+    *((time_task, task, [f"{row}/{task}" for row in TASK_ROWS if row != "label" or task == "faults"])
+      for task in TASKS),
     (time_privacy, "table", ["private/table"]),
     *((time_coordinator, rule, [f"round/{rule}"] + ["ask/"] * (rule == "carry")) for rule in RULES),
     *((time_torch, use, [f"torch/{use}"]) for use in TORCH)]

@@ -48,7 +48,8 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="./dev bench features", description=__doc__)
     parser.add_argument("--build", required=True, help="build folder (./dev fills it in)")
     parser.add_argument("--beside", metavar="BUILD", help="another build folder, for the last columns")
-    parser.add_argument("--only", type=re.compile, default="", metavar="REGEX", help="rows such as 'read/|anomalies'")
+    parser.add_argument("--only", type=lambda text: re.compile(text), default="", metavar="REGEX",
+                        help="rows such as 'read/|anomalies'")
     parser.add_argument("--sizes", type=lambda text: [float(size) for size in text.split(",")], default=[0.05, 1],
                         metavar="S,S...", help="factors for the rows and files of the inputs (0.05,1)")
     parser.add_argument("--seed", type=int, default=1)

@@ -26,7 +26,8 @@ void fuzz_job(ByteView input) {
 
 std::vector<Bytes> job_seeds() {
   const std::string retired =
-      std::string("training.noise = 0\nvote.feedback = 'remainder'\n") + kSmallJobText;
+      "name = 'old'\ntraining.noise = 0\ntraining.error_feedback = 0\n"
+      "model = { type = 'external', parameters = 5 }\n";
   return {bytes_of(sample_job()), bytes_of(kSmallJobText), bytes_of(canonical_text(small_job())),
           bytes_of(retired), bytes_of(R"(name = "private"
 data = { format = "csv", targets = ["a"], ahead = 1, window = { rows = 2, step = 3 }, time = ["hour"] }

@@ -36,6 +36,13 @@ class Version4(GoldenTest):
         before["evaluation"] = {key: value for key, value in before["evaluation"].items() if key in RESULTS}
         if before["evaluation"]["loss"] < 0.01:  # Rounding errors are a large part of it.
             del before["evaluation"]["loss"]
+        # A threshold now rises to at most ten times its start.
+        scored = [row for row in before["predictions"] if "threshold" in row]
+        highest = 10 * min((row["threshold"] for row in scored), default=0)
+        for row in scored:
+            if row["threshold"] > highest:
+                row |= {"threshold": highest, "anomaly": float(row["score"] > highest)}
+                del row["alarm"], row["causes"]
         self.assert_contains(now, before, 1e-3)
 
     def test_each_model_gives_the_same_predictions_and_evaluation(self) -> None:

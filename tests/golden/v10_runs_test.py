@@ -11,7 +11,7 @@ from golden_case import GoldenTest, answers_of
 from scene import BOARDS, Programs, Scene, metadata_of, wait_for
 from v10_runs import ROWS, START, STEP, predictions, rows_of
 from v3_runs import saved_runs
-from v4_fleet import copy_fleet, serve_with_keys
+from v4_fleet import copy_fleet, serve_with_keys, serve_without_boards
 from v5_runs import retrain, serve_boards
 
 GOLDEN = Path(__file__).resolve().parent / "v10"
@@ -34,7 +34,7 @@ class Fleet(GoldenTest):
             os.utime(scene.folder / "runs/1", (before["runs"]["list"]["runs"][0]["time"],) * 2)
             runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
             self.assert_contains(json.loads(runs), before["runs"])
-            serve_with_keys(scene)
+            serve_without_boards(scene)
             for question in ("status", "models", "agents"):
                 self.assert_contains(scene.ask(question)[0], before[question])
             self.assertEqual(alarms_of(scene), dict.fromkeys(BOARDS))

@@ -11,7 +11,7 @@ from scene import BOARDS, Programs, Scene, metadata_of
 from v10_runs import START, STEP, predictions
 from v11_runs import ALARM, STOPPED_IN_ROUND, add_later_rows, alarms_of
 from v3_runs import saved_runs
-from v4_fleet import copy_fleet, serve_with_keys
+from v4_fleet import copy_fleet, serve_with_keys, serve_without_boards
 from v5_runs import retrain, serve_boards
 
 GOLDEN = Path(__file__).resolve().parent / "v11"
@@ -36,7 +36,7 @@ class Fleet(GoldenTest):
         with self.scene() as scene:
             runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
             self.assert_contains(json.loads(runs), self.before["runs"])
-            serve_with_keys(scene)
+            serve_without_boards(scene)
             for question in ("status", "models", "agents"):
                 self.assert_contains(scene.ask(question)[0], self.before[question])
             self.assert_only_attic_has(scene, CLOG)

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import math
 import shutil
 import subprocess
 import sys
@@ -13,8 +14,8 @@ from scene import BOARDS, Programs, Scene, metadata_of, tensors_of
 from v10_runs import predictions
 from v11_runs import add_later_rows, alarms_of
 from v12_runs import finish_rotated
-from v3_runs import TABLES, saved_runs
-from v4_fleet import copy_fleet, serve_with_keys
+from v3_runs import TABLES, saved_runs, scattered
+from v4_fleet import copy_fleet, serve_with_keys, serve_without_boards
 from v5_runs import retrain, serve_boards
 
 GOLDEN = Path(__file__).resolve().parent / "v12"
@@ -34,7 +35,7 @@ class Fleet(GoldenTest):
         with self.scene() as scene:
             runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
             self.assert_contains(json.loads(runs), self.before["runs"])
-            serve_with_keys(scene)
+            serve_without_boards(scene)
             for question in ("status", "models", "agents"):
                 self.assert_contains(scene.ask(question)[0], self.before[question])
 
@@ -82,11 +83,18 @@ class KilledRuns(GoldenTest):
             self.assertIn("data.distribution: selects a voting rule that was removed", done.stderr)
             self.assertEqual(scene.saved_run(), before)
 
-    def test_the_rotated_run_of_an_external_model_continues_bit_for_bit(self) -> None:
+    def test_the_rotated_run_of_an_external_model_continues_to_the_same_minimum(self) -> None:
+        """The bits differ from those of 0.11, whose agents did not bound their local steps."""
+        points = [scattered(1100, board) for board in range(3)]
+        minimum = [(a + 2 * b + 3 * c) / 6 for a, b, c in zip(*points)]
+
+        def distance(model: Path) -> float:
+            return math.dist(*tensors_of(model).values(), minimum)
+
         with Scene(PROGRAMS, GOLDEN / "rotated") as scene:
             finish_rotated(scene)
             now, before = scene.folder / "run.safetensors", GOLDEN / "rotated/final.safetensors"
-            self.assertEqual(tensors_of(now), tensors_of(before))
+            self.assertLess(distance(now), 1.2 * distance(before))
             self.assertEqual(metadata_of(now)["run"], metadata_of(before)["run"])
 
     def test_the_rotated_run_of_a_built_in_model_continues_to_its_end(self) -> None:

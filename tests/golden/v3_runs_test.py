@@ -100,8 +100,10 @@ class Models(GoldenTest):
     def test_each_job_gives_the_same_saved_job_and_metadata(self) -> None:
         for model in MODELS:
             with self.subTest(model.name), Scene(PROGRAMS, model) as scene:
+                saved = (model / "saved-job.toml").read_text().splitlines()
+                retired = ("training.noise = 0", "training.error_feedback = 0")
                 self.assertCountEqual(train_model(scene, model).splitlines(),
-                                      (model / "saved-job.toml").read_text().splitlines())
+                                      [line for line in saved if line not in retired])
                 now, before = metadata_of(scene.folder / "run.safetensors"), metadata_of(model / "model.safetensors")
                 self.assertLessEqual(set(before), set(now))
                 self.assert_contains(now, {key: value for key, value in before.items() if key not in MEASURED})

@@ -37,6 +37,12 @@ def serve_with_keys(scene: Scene) -> subprocess.Popen[bytes]:
     return scene.serve()
 
 
+def serve_without_boards(scene: Scene) -> None:
+    """Waits until the coordinator no longer expects the boards to reconnect."""
+    serve_with_keys(scene)
+    wait_for(lambda: "reconnecting" not in scene.run("status", "--json").stdout, "the boards to be missed", pause_s=0.5)
+
+
 def start_board(scene: Scene, board: str) -> subprocess.Popen[bytes]:
     """Starts the agent as its service does."""
     return scene.start(board, scene.programs.agent, "run", "--config", f"{board}/agent.toml",

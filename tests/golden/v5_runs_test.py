@@ -9,7 +9,7 @@ from pathlib import Path
 from golden_case import GoldenTest, answers_of
 from scene import BOARDS, Programs, Scene, tensors_of, wait_for
 from v3_runs import saved_runs
-from v4_fleet import copy_fleet, forget_reports, models_of, serve_with_keys, wait_for_report
+from v4_fleet import copy_fleet, forget_reports, models_of, serve_with_keys, serve_without_boards, wait_for_report
 from v5_runs import finish_short_run, retrain, serve_boards
 
 GOLDEN = Path(__file__).resolve().parent / "v5"
@@ -21,7 +21,7 @@ class Fleet(GoldenTest):
     def test_the_folder_gives_the_same_answers(self) -> None:
         with copy_fleet(PROGRAMS, GOLDEN) as scene:
             self.assert_contains(saved_runs(scene), BEFORE["runs"])
-            serve_with_keys(scene)
+            serve_without_boards(scene)
             for question in ("models", "agents"):
                 self.assert_contains(scene.ask(question)[0], BEFORE[question])
             jobs = scene.ask("status")[0]["jobs"]

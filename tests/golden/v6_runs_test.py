@@ -9,7 +9,7 @@ from pathlib import Path
 from golden_case import GoldenTest, answers_of
 from scene import BOARDS, Programs, Scene
 from v3_runs import saved_runs
-from v4_fleet import copy_fleet, serve_with_keys, wait_for_report
+from v4_fleet import copy_fleet, serve_with_keys, serve_without_boards, wait_for_report
 from v5_runs import retrain, serve_boards
 from v6_runs import finish_killed_run
 
@@ -24,9 +24,11 @@ class Fleet(GoldenTest):
             # A result names its model in the folder's present place.
             runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
             self.assert_contains(json.loads(runs), BEFORE["runs"])
-            serve_with_keys(scene)
+            serve_without_boards(scene)
             for question in ("models", "agents"):
-                self.assert_contains(scene.ask(question)[0], BEFORE[question])
+                # A first model that was never offered is now in use like any other.
+                before = json.loads(json.dumps(BEFORE[question]).replace('"unchecked"', '"current"'))
+                self.assert_contains(scene.ask(question)[0], before)
             states, young = scene.ask("status")[0]["jobs"]
             self.assert_contains(states, BEFORE["jobs"][0])
             self.assertRegex(states["text"], "run 3 is withheld: it was trained without 'garage', and the class 'worn'")

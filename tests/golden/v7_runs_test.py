@@ -9,7 +9,7 @@ from pathlib import Path
 from golden_case import GoldenTest, answers_of
 from scene import BOARDS, Programs, Scene, wait_for
 from v3_runs import saved_runs
-from v4_fleet import copy_fleet, serve_with_keys
+from v4_fleet import copy_fleet, serve_with_keys, serve_without_boards
 from v5_runs import retrain, serve_boards
 from v7_runs import finish_killed_run
 
@@ -23,7 +23,7 @@ class Fleet(GoldenTest):
         with copy_fleet(PROGRAMS, GOLDEN) as scene:
             runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
             self.assert_contains(json.loads(runs), before["runs"])
-            serve_with_keys(scene)
+            serve_without_boards(scene)
             for question in ("models", "agents"):
                 self.assert_contains(scene.ask(question)[0], before[question])
             self.assert_contains(scene.ask("status")[0]["jobs"], before["jobs"])

@@ -10,7 +10,7 @@ from pathlib import Path
 from golden_case import GoldenTest, answers_of
 from scene import BOARDS, Programs, Scene, metadata_of, wait_for
 from v3_runs import saved_runs
-from v4_fleet import copy_fleet, serve_with_keys
+from v4_fleet import copy_fleet, serve_with_keys, serve_without_boards
 from v5_runs import retrain, serve_boards
 
 GOLDEN = Path(__file__).resolve().parent / "v9"
@@ -38,7 +38,7 @@ class Fleet(GoldenTest):
         with fleet() as scene:
             runs = json.dumps(saved_runs(scene)).replace(str(scene.folder), "/tmp/signet-golden")
             self.assert_contains(json.loads(runs), before["runs"])
-            serve_with_keys(scene)
+            serve_without_boards(scene)
             for question in ("status", "models", "agents"):
                 self.assert_contains(scene.ask(question)[0], before[question])
 

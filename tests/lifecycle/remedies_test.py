@@ -244,10 +244,10 @@ class Remedies(FleetCase):
 
     def test_models_that_most_boards_decline_are_examined_and_forced(self):
         self.begin()
-        for is_healthy in True, False:
+        for _ in range(2):
             self.offer_weak(ALL, WEAK)
-            self.assertEqual(self.fleet.health()["healthy"], is_healthy)
-        force, look = re.findall("`signet .*?`", self.remedy("declined"))
+            self.assertFalse(self.fleet.health()["healthy"])
+        force, look = re.findall("`signet .*?`", self.remedy("bad_run"))
         self.assertRegex(self.run_command(look), "a, run 3: it is worse")
         self.run_command(force)
         self.assertEqual(self.states(), dict.fromkeys("ab", ("current", "3")))

@@ -4,6 +4,7 @@
     tests/lifecycle/traffic_test.py build/dev"""
 
 import json
+import os
 import re
 import signal
 import sys
@@ -13,9 +14,8 @@ from processes import wait_for
 from retrained_fleet import write
 from retraining_test import FleetCase, main
 
-# Boards download the final model, because their own files are adapted.
 WIDE = {"model.layers": '[{ type = "dense", units = 4000 }, { type = "relu" }, { type = "dense" }]',
-        "stop.rounds": "12", "round.agents": "2", "training.adapt": '"yes"'}
+        "stop.rounds": "12", "round.agents": "2"}
 PARAMETERS = 24_003
 
 
@@ -44,6 +44,8 @@ class Traffic(FleetCase):
 
     def test_all_commands_give_the_traffic_with_the_download_of_the_model(self) -> None:
         self.write_job(WIDE)
+        for board in "ab":  # They cannot save their replicas, so they must download the model.
+            os.mkdir(self.fleet.model(board, "j.training"))
         reported = traffic(self.fleet.ask("start", "job.toml", "--wait"))
         self.check_links(reported)
         self.assertGreater(reported["down"] - reported["up"], 4 * PARAMETERS)

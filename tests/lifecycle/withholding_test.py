@@ -37,8 +37,10 @@ class Withholding(FleetCase):
         self.fleet.ask("deploy", "2")
         self.fleet.decisions()
         self.assertEqual([(one["problem"], one["boards"]) for one in self.health()["problems"]],
-                         [("absent", ["c"]), ("not_in_model", ["c"]), ("declined", ["a"])])
+                         [("bad_run", []), ("absent", ["c"]), ("not_in_model", ["c"]), ("worse_night", ["b"]),
+                          ("declined", ["a"])])
         self.fleet.ask("forget", "c")
+        write(self.fleet.log("b"), rows(1500, "b"))
         self.train(ALL)
 
     def test_a_board_that_is_lost_midway_or_pauses_throughout_is_absent(self):

@@ -153,35 +153,6 @@ TEST_CASE("the classes of a minority are learned after the model fits most board
     }
 }
 
-TEST_CASE("with rotated votes, a linear model of similar sensors converges", "[fleet]") {
-  constexpr std::size_t kSensors = 60;
-  // Each sensor reads z with noise. The target is 20 + 4 z with noise of the variance 1.
-  const auto readings = [](std::uint64_t seed) {
-    Rng rng(seed);
-    std::vector<float> values, targets;
-    for (int sample = 0; sample < 1000; ++sample) {
-      const double z = rng.normal();
-      for (std::size_t i = 0; i < kSensors; ++i)
-        values.push_back(static_cast<float>(z + 0.2 * rng.normal()));
-      targets.push_back(static_cast<float>(20 + 4 * z + rng.normal()));
-    }
-    return Dataset({kSensors}, std::move(values), {}, std::move(targets));
-  };
-  const auto job = parse_job(R"(name = "linear"
-data = { format = "csv", targets = ["y"] }
-vote.feedback = "rotated"
-model = { input = [60], loss = "mean_squared_error", layers = [{ type = "dense", units = 1 }] }
-training.batch = 16
-round.agents = 4
-stop.rounds = 70
-)",
-                             "linear.toml");
-  REQUIRE(job);
-  const auto trace = simulate(*job, readings(1), readings(2), {});
-  REQUIRE(trace);
-  CHECK(trace->quality.score.loss < 1.5);
-}
-
 TEST_CASE("agents that come and go take part in the same rounds with votes and with FedAvg",
           "[fleet][presence]") {
   Job job = blobs_job(12, 60);

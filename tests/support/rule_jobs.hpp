@@ -10,7 +10,9 @@ namespace signet::test {
 /// A small job with these lines; its model is that of small_job().
 inline Result<Job> job_with(const std::string& lines) {
   return parse_job(R"(name = "rules"
-data = { format = "csv", classes = 3, label = "label" }
+data.format = "csv"
+data.classes = 3
+data.label = "label"
 model = { input = [6], layers = [{ type = "dense", units = 3 }] }
 round = { agents = 5, silence_s = 5 }
 training.batch = 16

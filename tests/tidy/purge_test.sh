@@ -29,6 +29,7 @@ users_files() {
 agent_files() {
   files 0123456789abcdef.{backbone,features} live/model.windows.{error,intervals}
   files 0123456789abcdef.records
+  files agent.address model.windows.{start,frozen}
   files agent.name data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0
   files model.{offers,offered} model.windows.{first_rows,scores,job,job.new-12-0,0123456789abcdef.reference}
   files privacy.ledger.{lock,new-12-0} model{,.lost}.safetensors.damaged model.lost.onnx model{,.lost}."$date-4.onnx"

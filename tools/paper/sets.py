@@ -1,7 +1,7 @@
 """The jobs of `signet init` on real data, each trained by a coordinator and one agent for each board.
 
-The figures are those of the models that the boards use after `signet start --wait`. If a run offers nothing, its model is
-deployed, and the table says so.
+The figures are those of the models that the boards use after `signet start --wait`. If a run offers nothing, its
+model is deployed, and the table says so.
 
 --data is a folder with a folder for each set. That holds boards/ with a table for each board, and test/ with later rows
 of the same boards under the same names, or else unseen/ with tables of other boards. The column "truth" of those tables

@@ -13,6 +13,7 @@ from pathlib import Path
 
 try:
     import torch
+    from torch import nn
     from torch.ao import quantization
     from torch.nn.utils import parametrizations, prune
 except ImportError:
@@ -24,7 +25,7 @@ sys.path.insert(0, str(HERE.parents[3] / "python"))
 
 import signet  # noqa: E402
 
-nn, loss = torch.nn, torch.nn.functional.cross_entropy
+loss = nn.functional.cross_entropy
 torch.set_num_threads(1)
 warnings.filterwarnings("error", "signet:")
 WIDTH, CLASSES, LAYERS_IN_MODEL, LARGE_VALUES = 12, 4, 4, 400_000

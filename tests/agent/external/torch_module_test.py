@@ -16,6 +16,7 @@ from unittest import mock
 try:
     import numpy as np
     import torch
+    from torch import nn
     from torch.nn.utils import prune
 except ImportError:
     print("PyTorch is not installed")
@@ -25,7 +26,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../
 
 import signet  # noqa: E402
 
-nn, F, D = torch.nn, torch.nn.functional, torch.utils.data
+F, D = nn.functional, torch.utils.data
 torch.set_num_threads(1)
 torch.manual_seed(3)
 X, Y = torch.randn(40, 5), torch.arange(40) % 2

@@ -106,7 +106,9 @@ class AdaptingBoard : public TemporaryFolder {
 
  private:
   ModelKeeper keeper_in_run() const {
-    ModelKeeper keeper({.file = file()});
+    ModelKeeper keeper({.file = file()}, [this](const Job& /*job*/) -> Result<BoardSamples> {
+      return board_samples(data);
+    });
     keeper.begin(job, "ada");
     keeper.use(RunId{5}, kScales);
     return keeper;

@@ -50,9 +50,9 @@ class Board {
   }
   /// Writes the model as a board does during its run.
   void train(RunId run) const {
-    const TrainedModel own = model_of(run);
-    if (files().current(job.name)) return files().write_unused(own, {});
-    REQUIRE(files().write(own, {}, BoardModels::Copy::Always));
+    TrainedModel own = model_of(run);
+    own.card.trained_period = {log_ms(0), log_ms(static_cast<int>(values.size()) - 1)};
+    files().write_unused(own, {});
   }
   Choice offer(RunId run, bool forced = false) const {
     TrainedModel offered = model_of(run);
@@ -105,6 +105,7 @@ TEST_CASE("the first rows are those of the first model that the board has traine
   board.values.resize(2 * kDay, kHealthy);
   board.train(RunId{1});
   CHECK(!board.report());
+  board.values.resize(GENERATE(2U, 3U) * kDay, kHealthy);  // The offer may come late.
   board.take(RunId{1});
   const FirstRows first{log_ms(0), log_ms(2 * kDay - 1)};
   CHECK(board.first_rows() == first);

@@ -64,7 +64,9 @@ class Scene {
     rules_.onnx = true;
     Job job = small_autoencoder();
     job.rate.horizon = horizon;
-    keeper_.emplace(rules_);
+    keeper_.emplace(rules_, [this](const Job& /*job*/) -> Result<BoardSamples> {
+      return board_samples(*trainer_->data());
+    });
     keeper_->begin(job, "ada");
   }
   ~Scene() { static_cast<void>(bool{set_log_level("info")}); }

@@ -130,7 +130,7 @@ TEST_CASE("an agent fetches a missing backbone, also if chunks are lost or repea
   CHECK(f.session().status_line() == "fetching the backbone, 0.0655 of 0.197 MB");
   f.chunk(0);
   CHECK(f.sent.empty());
-  f.pass(std::chrono::seconds(4));
+  f.pass(PieceSize::kRepeatAfter);
   REQUIRE(f.count_sent<FileRequest>() == 1);
   CHECK(f.last_sent<FileRequest>()->chunk == 1);
   f.chunk(1);

@@ -401,9 +401,9 @@ TEST_CASE("a far board is not missing before its next attempt is due", "[deploym
   CHECK(fleet.remedies().empty());
   CHECK(fleet.health().text.ends_with("expected to reconnect: 'a'"));
   fleet.connections.close("b");
-  CHECK(fleet.health().missing == Names{"b"});
+  CHECK(fleet.health().text.ends_with("missing: 'b'; expected to reconnect: 'a'"));
   fleet.now += std::chrono::seconds(1);
-  CHECK((fleet.health().missing == Names{"a", "b"}));
+  CHECK(fleet.health().text.ends_with("missing: 'a', 'b'"));
 }
 
 /// Its boards are offered a good run each night, and the job is overdue after two days.
