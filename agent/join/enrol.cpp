@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "agent/config/config.hpp"
 #include "core/base/endpoint.hpp"
 #include "core/base/name.hpp"
 #include "core/base/version.hpp"

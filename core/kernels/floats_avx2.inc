@@ -18,7 +18,7 @@ inline void end_streams() {
 }
 
 inline __m256 load8(const float* x, int eighth) {
-  return _mm256_loadu_ps(x + 8 * eighth);
+  return _mm256_loadu_ps(x + std::ptrdiff_t{8} * eighth);
 }
 
 // Expands eight of 32 bits to eight lanes: all ones where the bit is set.
@@ -72,7 +72,7 @@ inline __m256 momentum_eighth(float* m, const float* g, float beta, int eighth) 
   const __m256 kept = _mm256_mul_ps(_mm256_set1_ps(beta), load8(m, eighth));
   const __m256 added = _mm256_mul_ps(_mm256_set1_ps(1.0F - beta), load8(g, eighth));
   const __m256 sum = _mm256_add_ps(kept, added);
-  _mm256_storeu_ps(m + 8 * eighth, sum);
+  _mm256_storeu_ps(m + std::ptrdiff_t{8} * eighth, sum);
   return sum;
 }
 
@@ -96,13 +96,13 @@ inline __m256 stepped(__m256 x, float eta, Word minus, int eighth) {
 }
 
 inline void step_block(float* x, float eta, Word signs) {
-  for (int k = 0; k < 8; ++k) _mm256_storeu_ps(x + 8 * k, stepped(load8(x, k), eta, ~signs, k));
+  for (int k = 0; k < 8; ++k) _mm256_storeu_ps(x + std::ptrdiff_t{8} * k, stepped(load8(x, k), eta, ~signs, k));
 }
 
 inline void step_block_except(float* x, float eta, Word signs, Word ties) {
   for (int k = 0; k < 8; ++k) {
     const __m256 old = load8(x, k), keep = _mm256_castsi256_ps(spread(ties, k));
-    _mm256_storeu_ps(x + 8 * k, _mm256_blendv_ps(stepped(old, eta, ~signs, k), old, keep));
+    _mm256_storeu_ps(x + std::ptrdiff_t{8} * k, _mm256_blendv_ps(stepped(old, eta, ~signs, k), old, keep));
   }
 }
 

@@ -19,7 +19,7 @@ inline void end_streams() {
 // Reads floats that come from memory as two halves: fewer vectors then straddle two cache lines.
 template <bool kFar = false>
 inline __m512 load16(const float* x, int quarter) {
-  const float* at = x + 16 * quarter;
+  const float* at = x + std::ptrdiff_t{16} * quarter;
   if (!kFar) return _mm512_loadu_ps(at);
   return _mm512_insertf32x8(_mm512_castps256_ps512(_mm256_loadu_ps(at)), _mm256_loadu_ps(at + 8),
                             1);
@@ -57,7 +57,7 @@ template <bool kFar>
 inline __m512 momentum_quarter(float* m, const float* g, __m512 beta, __m512 fresh, int quarter) {
   const __m512 kept = _mm512_mul_ps(beta, load16<kFar>(m, quarter));
   const __m512 sum = _mm512_add_ps(kept, _mm512_mul_ps(fresh, load16<kFar>(g, quarter)));
-  _mm512_storeu_ps(m + 16 * quarter, sum);
+  _mm512_storeu_ps(m + std::ptrdiff_t{16} * quarter, sum);
   return sum;
 }
 
@@ -75,7 +75,7 @@ inline void step_block(float* x, float eta, Word signs) {
   const __m512 up = _mm512_set1_ps(eta), down = _mm512_set1_ps(-eta);
   for (int k = 0; k < 4; ++k) {
     const __m512 step = _mm512_mask_blend_ps(quarter_of(signs, k), down, up);
-    _mm512_storeu_ps(x + 16 * k, _mm512_sub_ps(load16(x, k), step));
+    _mm512_storeu_ps(x + std::ptrdiff_t{16} * k, _mm512_sub_ps(load16(x, k), step));
   }
 }
 
@@ -84,7 +84,7 @@ inline void step_block_except(float* x, float eta, Word signs, Word ties) {
   for (int k = 0; k < 4; ++k) {
     const __m512 old = load16(x, k);
     const __m512 step = _mm512_mask_blend_ps(quarter_of(signs, k), down, up);
-    _mm512_storeu_ps(x + 16 * k, _mm512_mask_sub_ps(old, quarter_of(~ties, k), old, step));
+    _mm512_storeu_ps(x + std::ptrdiff_t{16} * k, _mm512_mask_sub_ps(old, quarter_of(~ties, k), old, step));
   }
 }
 

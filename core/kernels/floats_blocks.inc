@@ -12,7 +12,7 @@ constexpr std::size_t kDigestBlock = 1024;
 [[gnu::always_inline]] inline void fetch_ahead(const float* x, std::size_t ahead) {
   if (ahead == 0) return;
   const char* at = reinterpret_cast<const char*>(x) + ahead;
-  for (int line = 0; line < 4; ++line) __builtin_prefetch(at + 64 * line);
+  for (int line = 0; line < 4; ++line) __builtin_prefetch(at + std::ptrdiff_t{64} * line);
 }
 
 struct Tail {

@@ -12,7 +12,7 @@ inline void stream_line(Word*, const Word*) {}
 inline void end_streams() {}
 
 inline float32x4_t load4(const float* x, int part) {
-  return vld1q_f32(x + 4 * part);
+  return vld1q_f32(x + std::ptrdiff_t{4} * part);
 }
 
 #if defined(__aarch64__)
@@ -116,7 +116,7 @@ inline Gathered momentum_half(float* m, const float* g, float beta) {
   Gathered all{vdupq_n_u32(0), vdupq_n_u32(0)};
   for (int k = 8; k-- > 0;) {
     const float32x4_t sum = blend(load4(m, k), load4(g, k), beta, 1.0F - beta);
-    vst1q_f32(m + 4 * k, sum);
+    vst1q_f32(m + std::ptrdiff_t{4} * k, sum);
     gather(all, sum);
   }
   return all;
@@ -144,7 +144,7 @@ inline float32x4_t stepped(float32x4_t x, float32x4_t eta, uint32x4_t minus) {
 inline void step_half(float* x, float eta, Word signs) {
   uint32x4_t minus = last_to_top(~signs);
   for (int k = 8; k-- > 0; minus = vshlq_n_u32(minus, 4))
-    vst1q_f32(x + 4 * k, stepped(load4(x, k), vdupq_n_f32(eta), minus));
+    vst1q_f32(x + std::ptrdiff_t{4} * k, stepped(load4(x, k), vdupq_n_f32(eta), minus));
 }
 
 inline void step_block(float* x, float eta, Word signs) {
@@ -157,7 +157,7 @@ inline void step_half_except(float* x, float eta, Word signs, Word ties) {
   for (int k = 8; k-- > 0;) {
     const float32x4_t old = load4(x, k), moved = stepped(old, vdupq_n_f32(eta), minus);
     const int32x4_t keep = vshrq_n_s32(vreinterpretq_s32_u32(tied), 31);
-    vst1q_f32(x + 4 * k, vbslq_f32(vreinterpretq_u32_s32(keep), old, moved));
+    vst1q_f32(x + std::ptrdiff_t{4} * k, vbslq_f32(vreinterpretq_u32_s32(keep), old, moved));
     minus = vshlq_n_u32(minus, 4);
     tied = vshlq_n_u32(tied, 4);
   }

@@ -4,7 +4,6 @@
     tests/lifecycle/traffic_test.py build/dev"""
 
 import json
-import os
 import re
 import signal
 import sys
@@ -14,7 +13,9 @@ from processes import wait_for
 from retrained_fleet import write
 from retraining_test import FleetCase, main
 
-WIDE = {"model.layers": '[{ type = "dense", units = 4000 }, { type = "relu" }, { type = "dense" }]',
+# Boards download the final model, because their own files have other local layers.
+WIDE = {"model.layers": '[{ type = "dense", units = 4000 }, { type = "relu" }, '
+                        '{ type = "dense", trainable = "local" }]',
         "stop.rounds": "12", "round.agents": "2"}
 PARAMETERS = 24_003
 
@@ -44,8 +45,6 @@ class Traffic(FleetCase):
 
     def test_all_commands_give_the_traffic_with_the_download_of_the_model(self) -> None:
         self.write_job(WIDE)
-        for board in "ab":  # They cannot save their replicas, so they must download the model.
-            os.mkdir(self.fleet.model(board, "j.training"))
         reported = traffic(self.fleet.ask("start", "job.toml", "--wait"))
         self.check_links(reported)
         self.assertGreater(reported["down"] - reported["up"], 4 * PARAMETERS)

@@ -95,7 +95,9 @@ class Scene {
   bool uses_a_model() const { return !BoardModels(rules_, "ada").in_use().empty(); }
 
  private:
-  static Replica at_round(std::uint64_t round) { return {{1, 0, 0, 1, 0, 0}, RoundId{round}}; }
+  static Replica at_round(std::uint64_t round) {
+    return {{1, 0, 0, 1, 0, static_cast<float>(round) * 1e-6F}, RoundId{round}};
+  }
 
   TemporaryFolder folder_;
   std::string kept_;

@@ -130,7 +130,11 @@ TEST_CASE("an agent fetches a missing backbone, also if chunks are lost or repea
   CHECK(f.session().status_line() == "fetching the backbone, 0.0655 of 0.197 MB");
   f.chunk(0);
   CHECK(f.sent.empty());
-  f.pass(PieceSize::kRepeatAfter);
+  for (int sixth = 0; sixth < 6; ++sixth) {
+    CHECK(f.count_sent<FileRequest>() == 0);
+    f.chunk(0);
+    f.pass(PieceSize::kRepeatAfter / 6);
+  }
   REQUIRE(f.count_sent<FileRequest>() == 1);
   CHECK(f.last_sent<FileRequest>()->chunk == 1);
   f.chunk(1);
