@@ -143,7 +143,10 @@ Words of_odd_data(const Affected& affected, const std::string& job,
 }
 
 Words of_declined(const Affected& affected, const JobRecord& job) {
-  return {"several models in a row were declined: " + names_text(affected.boards, kBoardsNamed),
+  const std::string text =
+      "several models in a row were declined: " + names_text(affected.boards, kBoardsNamed);
+  if (job.is_last_offer_declined()) return {text};  // The run has the remedy.
+  return {text,
           "Check the newest rows and labels in all logs, because the boards may be right. If the "
           "data are correct, `" +
               deploy(job.good_run) + " --force" + arguments(affected.boards) +

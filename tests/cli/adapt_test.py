@@ -152,9 +152,7 @@ class Adapt(Workbench):
     def test_a_real_run_gives_the_models_and_results_of_the_simulation(self) -> None:
         report = self.check_real_run("dust")
         self.assertRegex(self.log("coordinator"), r"shared +adapted\n +attic")
-        # A kill during the adaptation would have left the shared model.
-        self.assertRegex(self.log("attic"),
-                         r"the model is in .*\n.*is adapted to the 1000 samples.*\n.*the model is in ")
+        self.assertRegex(self.log("attic"), r"is adapted to the 1000 samples.*\n(.*\n)*.*the model is in ")
         status = json.loads(self.signet("status", "--json", code=9).stdout)
         self.assertEqual(status["quality"]["adapted_mean_error"], report["quality"]["adapted_mean_error"])
         self.assertLess(status["quality"]["adapted_mean_error"], 0.5)

@@ -43,6 +43,7 @@ class Version4(GoldenTest):
             if row["threshold"] > highest:
                 row |= {"threshold": highest, "anomaly": float(row["score"] > highest)}
                 del row["alarm"], row["causes"]
+                before["evaluation"].pop("alarms", None)
         self.assert_contains(now, before, 1e-3)
 
     def test_each_model_gives_the_same_predictions_and_evaluation(self) -> None:

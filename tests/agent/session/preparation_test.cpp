@@ -130,11 +130,12 @@ TEST_CASE("an agent fetches a missing backbone, also if chunks are lost or repea
   CHECK(f.session().status_line() == "fetching the backbone, 0.0655 of 0.197 MB");
   f.chunk(0);
   CHECK(f.sent.empty());
-  for (int sixth = 0; sixth < 6; ++sixth) {
-    CHECK(f.count_sent<FileRequest>() == 0);
+  const Instant asked = f.now;
+  while (f.count_sent<FileRequest>() == 0 && f.now < asked + 2 * PieceSize::kRepeatAfter) {
     f.chunk(0);
-    f.pass(PieceSize::kRepeatAfter / 6);
+    f.pass(std::chrono::seconds(1));
   }
+  CHECK(f.now >= asked + PieceSize::kRepeatAfter);
   REQUIRE(f.count_sent<FileRequest>() == 1);
   CHECK(f.last_sent<FileRequest>()->chunk == 1);
   f.chunk(1);
