@@ -189,7 +189,7 @@ def time_privacy(bench: Bench, _: str) -> None:
 
 def time_coordinator(bench: Bench, rule: str) -> None:
     """The coordinator's round with two boards and a million parameters at size 1, and the operator's questions."""
-    parameters, rounds = 500 * max(2, round(2000 * bench.size)), 12
+    parameters, rounds = 500 * max(2, round(2000 * bench.size)), 100 if rule == "carry" else 12
     questions = [name for name in ("status", "agents", "rounds", "runs", "models") if rule == "carry"]
 
     def measure(build: Build) -> list[Cost]:
@@ -211,9 +211,9 @@ def time_coordinator(bench: Bench, rule: str) -> None:
 def time_torch(bench: Bench, use: str) -> None:
     """Trainer plus agent for one batch. The first two batches do not count, because they include the start."""
     name, _, variant = use.partition("+")
-    batches = max(6, round({"dense10k": 300, "dense10m": 12}.get(name, 60) * min(1, bench.size)))
-    # A rotated vote has ten local steps.
-    rule, rounds = (['vote.feedback = "rotated"'], 2 + batches // 10) if variant == "rotated" else ([], batches)
+    batches = max(6, round({"dense10k": 300, "dense10m": 30}.get(name, 60) * min(1, bench.size)))
+    rule, steps = (['vote.feedback = "rotated"'], 10) if variant == "rotated" else ([], 1)
+    rounds = 2 + batches // steps
     plain: list[float] = []
 
     def measure(build: Build) -> list[Cost]:
@@ -229,9 +229,10 @@ def time_torch(bench: Bench, use: str) -> None:
                             "round.silence_s = 120", *rule)
             fleet.night()
             marks = np.loadtxt(fleet.folder / "marks.txt")
-        whole = marks[(marks[:, 0] >= 2 * BATCH) & (marks[:, 0] % BATCH == 0)]
-        samples, seconds = whole[-1] - whole[0]
-        return [Cost(seconds / samples * BATCH)]
+        steady = marks[marks[:, 0] >= 2 * BATCH]
+        samples, seconds = steady[-1] - steady[0]
+        # With its share of the probes, a batch has more samples than BATCH.
+        return [Cost(seconds / samples * (2 * marks[-1, 0] - marks[-2, 0]) / (rounds * steps))]
 
     costs = bench.least(measure)
     bench.report(f"torch/{use}", costs[0], min(plain), "PyTorch's loop")

@@ -67,7 +67,7 @@ class MaxPool final : public Layer {
           for (std::size_t kx = 0; kx < kernel.width; ++kx) {
             const auto place = static_cast<std::uint32_t>(corner + ky * width + kx);
             const float value = from[corner + ky * width + kx];
-            if constexpr (Height > 0) {
+            if constexpr (Height == 2) {
               const bool better = (value > best) | (value != value);
               best = better ? value : best;
               best_place = better ? place : best_place;
@@ -75,7 +75,7 @@ class MaxPool final : public Layer {
               best = value;
               best_place = place;
             } else {
-              // This loop is not vectorised, and gcc would make a choice an unpredictable branch.
+              // In these loops, gcc would turn a choice into an unpredictable branch.
               best_place += (place - best_place) * static_cast<std::uint32_t>(value > best);
               best = std::max(best, value);
             }
