@@ -39,17 +39,27 @@ Decision follow_others(OfferReview review) {
   return review == OfferReview::Declined ? Decision::DeclineLikeOthers : Decision::Take;
 }
 
+bool is_far_above(double good_night, double error, const Mistakes& mistakes,
+                  const Comparison& compared) {
+  if (!mistakes.classes.empty()) return has_far_more_mistakes(mistakes, good_night);
+  return compared.is_of_trainer ? is_far_higher_loss(error, good_night, compared.first_loss)
+                                : is_far_higher(error, good_night);
+}
+
 }  // namespace decision_detail
 
 bool is_worse_night(const Evidence& evidence) {
+  using namespace decision_detail;
   const Comparison& compared = evidence.compared;
   if (!evidence.is_compared() || !evidence.good_night || !evidence.tonight) return false;
   const double good = *evidence.good_night, now = *evidence.tonight;
-  const bool is_far = !compared.mistakes.classes.empty()
-                          ? has_far_more_mistakes(compared.mistakes, good)
-                      : compared.is_of_trainer ? is_far_higher_loss(now, good, compared.first_loss)
-                                               : is_far_higher(now, good);
-  return is_far && !decision_detail::shows_real_change(compared, good);
+  if (!is_far_above(good, now, compared.mistakes, compared) || shows_real_change(compared, good))
+    return false;
+  if (!does_harm(evidence)) return true;
+  // If the old model is still right, the fault is the new model's, and not that of the rows.
+  const double old =
+      compared.is_of_trainer ? compared.old_error : now * compared.old_error / compared.error;
+  return is_far_above(good, old, compared.old_mistakes, compared);
 }
 
 Decision decide(const Evidence& evidence) {

@@ -60,7 +60,7 @@ enum class Decision {
 };
 
 /// True if tonight's error is far above that of the good night, and the new model's lead over the
-/// old one does not show a real change.
+/// old one does not show a real change. False if only the new model is that bad.
 bool is_worse_night(const Evidence& evidence);
 
 Decision decide(const Evidence& evidence);

@@ -81,11 +81,11 @@ class Retraining(unittest.TestCase):
 
             fleet.write("dead", "")
             night(fleet)
-            self.assertEqual(answers(fleet, 3, "ash", "elm"), [("declined", "2", "worse_night")] * 2)
+            self.assertEqual(answers(fleet, 3, "ash", "elm"), [("declined", "2", "")] * 2)
             self.assertRegex(fleet.signet("models"), r"ash, run 3: it is worse .* loss of \d.* old model's 0\.0")
-            self.assertEqual(list(problems(fleet)), ["bad_run", "worse_night"])
+            self.assertEqual(list(problems(fleet)), ["bad_run"])
             night(fleet)
-            self.assertEqual(answers(fleet, 4, "ash", "elm"), [("declined", "2", "worse_night")] * 2)
+            self.assertEqual(answers(fleet, 4, "ash", "elm"), [("declined", "2", "")] * 2)
             self.assertEqual(problems(fleet)["declined"]["boards"], ["ash", "elm"])
 
             # The agent has lost its memory, and the trainer is gone, when the model is offered again.

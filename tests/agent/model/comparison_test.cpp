@@ -170,6 +170,19 @@ TEST_CASE("a board keeps its model after a much worse night, unless the new one 
   CHECK(decision(16, 10, true) == Decision::DeclineWorse);
 }
 
+TEST_CASE("a bad model on good rows is no worse night", "[agent][decision]") {
+  const auto blames_rows = [](double error, double old_error) {
+    return is_worse_night({.has_rival = true,
+                           .compared = {100, error / 7, old_error / 7},
+                           .good_night = 1,
+                           .tonight = error});
+  };
+  CHECK_FALSE(blames_rows(16, 1.1));
+  CHECK_FALSE(blames_rows(16, 3.9));
+  CHECK(blames_rows(16, 4.1));
+  CHECK(blames_rows(4.1, 3));
+}
+
 TEST_CASE("only a board that cannot compare follows the others", "[agent][decision]") {
   const auto [review, expected] = GENERATE(
       std::pair(OfferReview::None, Decision::Take), std::pair(OfferReview::Passed, Decision::Take),
