@@ -83,6 +83,7 @@ std::string network_line(std::span<const RunResult> runs) {
 
 std::string state_text(const RunResult& run) {
   if (!run.withheld.empty()) return "withheld";
+  if (run.is_declined) return "declined";
   return run.state == RunStatus::Collecting ? "running" : to_string(run.state);
 }
 

@@ -1,6 +1,7 @@
 #include "coordinator/app/served_runs.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "coordinator/app/served_models.hpp"
@@ -28,7 +29,6 @@ std::unique_ptr<RunArchive::Reservation> ServedRuns::reserve(std::uint64_t numbe
 }
 
 void ServedRuns::list(RunResult run) {
-  declined_.erase(run.id);
   const auto listed = std::ranges::find(runs_, run.id, &RunResult::id);
   (listed == runs_.end() ? runs_.emplace_back() : *listed) = std::move(run);
   service_.set_runs(runs_);
@@ -98,16 +98,13 @@ void ServedRuns::follow_reviews() {
   std::set<std::string> declined;
   for (const auto& [name, job] : service_.models().deployments().record().jobs)
     declined.insert(job.declined_runs.begin(), job.declined_runs.end());
-  if (declined.empty() && declined_.empty()) return;
   bool has_changed = false;
   for (RunResult& run : runs_) {
-    const bool was_good = run.good;
-    if (!declined.contains(run.id)) {
-      run.good = declined_.erase(run.id) > 0 || run.good;
-    } else if (std::exchange(run.good, false)) {
-      declined_.insert(run.id);
-    }
-    has_changed = has_changed || run.good != was_good;
+    const bool is_declined = declined.contains(run.id);
+    if (!(is_declined ? run.good : run.is_declined)) continue;
+    run.good = !is_declined;
+    run.is_declined = is_declined;
+    has_changed = true;
   }
   if (has_changed) service_.set_runs(runs_);
 }

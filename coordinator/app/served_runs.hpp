@@ -2,8 +2,6 @@
 
 #include <cstdint>
 #include <memory>
-#include <set>
-#include <string>
 #include <vector>
 
 #include "coordinator/app/event_loop.hpp"
@@ -39,7 +37,6 @@ class ServedRuns {
   EventLoop& loop_;
   const RunFolders& folders_;
   std::vector<RunResult> runs_;
-  std::set<std::string> declined_;  // the ids of runs that are not good only for that reason
 };
 
 }  // namespace signet

@@ -42,6 +42,7 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("outcome", r.outcome);
   visit.later("warnings", r.warnings);
   visit.later("good", r.good);
+  visit.later("is_declined", r.is_declined);
   visit.later("slow_boards", r.slow_boards);
   visit.later("withheld", r.withheld);
   visit.later("result_model", r.result_model);

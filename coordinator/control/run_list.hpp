@@ -69,6 +69,7 @@ struct RunResult {
   bool failed_without_faults = false;  ///< its marks are removed or unusable; this is not sent
   bool is_of_faults = false;           ///< see Quality
   BoardTraffic traffic = {};
+  bool is_declined = false;  ///< it was good, until the boards declined its model
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};

@@ -75,6 +75,8 @@ class BadNights(FleetCase):
         self.fleet.serve()
         self.assertRegex(self.fleet.health()["text"], r"\(run 2\); run 3 was declined by 'a', 'b'")
         self.assertEqual([run["good"] for run in self.fleet.ask("runs")["runs"]], [True, True, False])
+        self.assertEqual([run["is_declined"] for run in self.fleet.ask("runs")["runs"]], [False, False, True])
+        self.assertRegex(self.fleet.signet("runs").stdout, r"\n3 .* declined ")
         self.add("late", text="u\n1\n")
         self.assertEqual(self.await_state("late", "declined")["id"], "2")
 

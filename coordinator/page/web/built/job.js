@@ -17,7 +17,7 @@ function nightsOf(runs, health) {
         const [score, trivial] = [scoreOfNight(run), measured(scoreOf(run, "trivial_"), run.targets)];
         if (run.state !== "done" || run.is_untested || score === null)
             return [];
-        return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.id === health?.good_run }];
+        return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.is_declined || run.id === health?.good_run }];
     });
     return nights.filter(({ score }) => score.name === nights.at(-1)?.score.name).slice(-nightsShown);
 }
@@ -40,6 +40,8 @@ function verdictLine(run, night, isSick, hasAlarms) {
     const subject = runLink(run.id, `Run ${run.id}`);
     if (night === undefined)
         return join("span", "", subject, run.is_untested ? " is untested, because all held-out samples have one class." : " was not evaluated.");
+    if (run.is_declined)
+        return join("span", isSick ? "wait" : "", subject, ` ${verdictText(night)}, but the boards have declined it.`);
     if (!night.offered)
         return join("span", isSick ? "wait" : "", subject, ` ${verdictText(night)}. It was not offered to the boards.`);
     const isGood = run.is_of_faults ? run.warnings.length === 0 && !hasAlarms : run.verdict === "better";

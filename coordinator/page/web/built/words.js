@@ -11,10 +11,12 @@ const runStates = {
     failed: ["bad", "failed"],
     unreadable: ["bad", "unreadable"],
 };
-export function runState({ state, outcome, withheld, round }, good) {
+export function runState({ state, outcome, withheld, round, is_declined: isDeclined }, good) {
     const known = state === "ended" && outcome !== "" ? outcome : state;
     if (known === "done" && round === 0)
         return ["off", "done without a model"];
+    if (isDeclined === true)
+        return ["wait", "declined"];
     return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
 }
 export function signet({ as_service: needsRoot }, words) {

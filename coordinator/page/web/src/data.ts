@@ -235,6 +235,7 @@ export interface RunResult extends Findings, Traffic, Score, Score<"trivial_">, 
   verdict: Verdict;
   warnings: string[];
   good: boolean;
+  is_declined: boolean;
   worst_board: string;
   model: string;
   result_model: string;

@@ -19,9 +19,10 @@ const runStates: Record<string, [RunMood, string]> = {
 };
 
 /** `outcome` tells how a run ended that the coordinator has not closed yet. */
-export function runState({ state, outcome, withheld, round }: { state: string; outcome: string; withheld: string; round: number }, good: boolean): [RunMood, string] {
+export function runState({ state, outcome, withheld, round, is_declined: isDeclined }: { state: string; outcome: string; withheld: string; round: number; is_declined?: boolean }, good: boolean): [RunMood, string] {
   const known = state === "ended" && outcome !== "" ? outcome : state;
   if (known === "done" && round === 0) return ["off", "done without a model"];
+  if (isDeclined === true) return ["wait", "declined"];
   return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
 }
 
