@@ -89,7 +89,7 @@ class KilledRuns(GoldenTest):
         minimum = [(a + 2 * b + 3 * c) / 6 for a, b, c in zip(*points)]
 
         def distance(model: Path) -> float:
-            return math.dist(*tensors_of(model).values(), minimum)
+            return math.dist(tensors_of(model)["0.external.parameters"], minimum)
 
         with Scene(PROGRAMS, GOLDEN / "rotated") as scene:
             finish_rotated(scene)
