@@ -103,9 +103,10 @@ uses_run() { inside signet models | grep -E "^room +board +$1 .* $2" >/dev/null;
 last_run() { inside signet status --json | sed -nE 's/^  "id": "([0-9]+)".*/\1/p'; }
 
 # The job's features decide how good it can be: the temperature alone is better than a guess, and worse than with the CO2.
-retrain() { # TEXT FEATURES
+retrain() { # TEXT FEATURES [EXIT_CODE]
   in_home "$1" "sed -e '/^features = /d' -e 's/^\[data\]\$/&\nfeatures = $2/' room.toml >/etc/signet/room.toml
-    systemctl start signet-retrain@room"
+    systemctl start signet-retrain@room || true"
+  expect "$1" [ "$(property signet-retrain@room ExecMainStatus)" = "${3:-0}" ]
 }
 
 step_retraining() {
@@ -121,7 +122,7 @@ step_retraining() {
   expect_soon "the timer's service does not end well" 30 journal_says signet-retrain@room "in use on 'board'"
   inside rm -r /etc/systemd/system/signet-retrain@room.timer.d
 
-  retrain "the worse run fails" '[\"temperature\"]'
+  retrain "the worse run does not count as declined" '[\"temperature\"]' 12
   weak=$(last_run)
   expect "the worse model is not declined" uses_run 3 "declined run $weak"
   inside signet deploy "$weak" --force >/dev/null
