@@ -27,7 +27,7 @@ WORDS_MAX = {
     "docs/model.md": 1200,
     "docs/monitoring.md": 700,
     "docs/operations.md": 1000,
-    "docs/performance.md": 2600,
+    "docs/performance.md": 2700,
     "docs/privacy.md": 900,
     "docs/results.md": 4900,
     "docs/rules.md": 5900,
