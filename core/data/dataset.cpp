@@ -12,6 +12,7 @@
 #include "core/data/derived/changes.hpp"
 #include "core/data/names.hpp"
 #include "core/data/places.hpp"
+#include "core/data/storage/column_moments.hpp"
 #include "core/data/whitening.hpp"
 
 namespace signet {
@@ -107,51 +108,25 @@ void erase_packed(List& list, const std::vector<bool>& is_left_out) {
 /// Mean of each column without missing values; NaN for columns without values. Empty if no value is
 /// missing.
 std::vector<float> means_for_gaps(const FeatureRows& rows, std::size_t width) {
-  std::vector<double> sum(width), count(width);
   bool gaps = false;
   const Status read = rows.for_each_float([&](std::span<const float> values) {
-    gaps = gaps || std::ranges::any_of(values, [](float value) { return std::isnan(value); });
+    gaps = gaps || std::ranges::count_if(values, [](float value) { return std::isnan(value); }) > 0;
   });
   if (!read || !gaps) return {};
-  const Status again = rows.for_each_float([&](std::span<const float> values) {
-    for (std::size_t i = 0; i < values.size(); ++i)
-      if (!std::isnan(values[i])) {
-        sum[i % width] += double{values[i]};
-        count[i % width] += 1;
-      }
-  });
-  if (!again) return {};
+  ColumnMoments columns(width);
+  if (!rows.for_each_float([&](std::span<const float> values) { columns.add(values); })) return {};
   std::vector<float> means(width);
-  for (std::size_t i = 0; i < width; ++i) means[i] = static_cast<float>(sum[i] / count[i]);
+  for (std::size_t i = 0; i < width; ++i) means[i] = static_cast<float>(columns.mean(i));
   return means;
 }
 
-/// Computes the ranges of values that arrive in parts.
-class Ranges {
- public:
-  explicit Ranges(std::size_t width) : ranges_(width, {kInfinite, -kInfinite, 0}) {}
-
-  template <typename T>
-  void add(std::span<const T> values) {
-    for (std::size_t i = 0; i < values.size(); ++i) {
-      ValueRange& range = ranges_[i % ranges_.size()];
-      const auto value = static_cast<double>(values[i]);
-      range.low = std::min(range.low, value);  // A NaN changes neither.
-      range.high = std::max(range.high, value);
-      range.missing += std::isnan(value) ? 1 : 0;
-    }
-  }
-
-  std::vector<ValueRange> finish() && {
-    for (ValueRange& range : ranges_)
-      if (range.low > range.high) range.low = range.high = 0;
-    return std::move(ranges_);
-  }
-
- private:
-  static constexpr double kInfinite = std::numeric_limits<double>::infinity();
-  std::vector<ValueRange> ranges_;
-};
+std::vector<ValueRange> ranges_of(const ColumnMoments& columns, std::size_t rows) {
+  std::vector<ValueRange> ranges(columns.width(), {.missing = rows});
+  for (std::size_t i = 0; i < ranges.size(); ++i)
+    if (const auto count = static_cast<std::size_t>(columns.count(i)); count > 0)
+      ranges[i] = {columns.low(i), columns.high(i), rows - count};
+  return ranges;
+}
 
 }  // namespace
 
@@ -206,18 +181,18 @@ const FeatureRows::Values& Dataset::features() const {
 
 std::vector<ValueRange> Dataset::feature_ranges() const {
   if (rows_) return rows_->feature_ranges();
-  Ranges ranges(features_count_);
+  ColumnMoments columns(features_count_);
   const Status read = features_.for_each([&](const FeatureView& rows) {
-    std::visit([&](const auto& raw) { ranges.add(raw); }, rows);
+    std::visit([&](const auto& raw) { columns.add(raw); }, rows);
   });
-  return read ? std::move(ranges).finish() : std::vector<ValueRange>(features_count_);
+  return read ? ranges_of(columns, size_) : std::vector<ValueRange>(features_count_);
 }
 
 std::vector<ValueRange> Dataset::target_ranges() const {
   if (targets_.empty()) return {};
-  Ranges ranges(targets_count());
-  ranges.add(std::span<const float>(targets_));
-  return std::move(ranges).finish();
+  ColumnMoments columns(targets_count());
+  columns.add(targets_);
+  return ranges_of(columns, size_);
 }
 
 Status Dataset::align(const Normalisation& normalisation) {

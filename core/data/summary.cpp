@@ -9,6 +9,7 @@
 #include "core/data/dataset.hpp"
 #include "core/data/levels.hpp"
 #include "core/data/names.hpp"
+#include "core/data/storage/column_moments.hpp"
 
 namespace signet {
 namespace {
@@ -54,45 +55,24 @@ Status summarise_bytes(const FeatureRows& rows, std::size_t features_count, Data
   return {};
 }
 
-/// Calls visit(entry, value) for each value that is not missing.
-template <typename Visit>
-void for_each_value(std::span<const float> raw, std::size_t features_count, std::size_t entries,
-                    const Visit& visit) {
-  const std::size_t stride = entries == 1 ? 0 : 1;
-  for (std::size_t row = 0; row < raw.size(); row += features_count)
-    for (std::size_t f = 0; f < features_count; ++f)
-      if (!std::isnan(raw[row + f])) visit(f * stride, static_cast<double>(raw[row + f]));
-}
-
-/// `each_part` calls its argument for successive blocks of complete rows.
+/// `each_part` calls its argument for successive blocks of complete rows. All features are one
+/// column if the summary has one entry.
 template <typename EachPart>
-Status summarise_floats(const EachPart& each_part, std::size_t features_count,
-                        DataSummary& summary) {
+Status summarise_floats(const EachPart& each_part, DataSummary& summary) {
   const std::size_t entries = summary.mean.size();
-  std::vector<double> count(entries), sum(entries), squares(entries), drift(entries);
-  Status summed = each_part([&](std::span<const float> raw) {
-    for_each_value(raw, features_count, entries, [&](std::size_t entry, double value) {
-      count[entry] += 1;
-      sum[entry] += value;
-    });
-  });
-  if (!summed) return summed;
+  ColumnMoments columns(entries);
+  const auto add = [&](std::span<const float> rows) { columns.add(rows); };
+  if (auto summed = each_part(add); !summed) return summed;
+  bool has_gaps = false;
+  for (std::size_t e = 0; e < entries; ++e) {
+    if (columns.count(e) > 0) summary.mean[e] = columns.mean(e);
+    has_gaps = has_gaps || columns.count(e) < summary.samples;
+  }
+  for (std::size_t e = 0; has_gaps && e < entries; ++e) summary.values.push_back(columns.count(e));
+  columns = ColumnMoments(summary.mean);
+  Status spread = each_part(add);
   for (std::size_t e = 0; e < entries; ++e)
-    if (count[e] > 0) summary.mean[e] = sum[e] / count[e];
-  if (std::ranges::any_of(count,
-                          [&](double n) { return n < static_cast<double>(summary.samples); }))
-    for (const double n : count) summary.values.push_back(static_cast<std::uint64_t>(n));
-  Status spread = each_part([&](std::span<const float> raw) {
-    for_each_value(raw, features_count, entries, [&](std::size_t entry, double value) {
-      const double away = value - summary.mean[entry];
-      squares[entry] += away * away;
-      drift[entry] += away;
-    });
-  });
-  // Corrects rounding errors: the sum of deviations should be 0.
-  for (std::size_t e = 0; e < entries; ++e)
-    if (count[e] > 0)
-      summary.variance[e] = std::max(0.0, (squares[e] - drift[e] * drift[e] / count[e]) / count[e]);
+    if (columns.count(e) > 0) summary.variance[e] = columns.variance(e);
   return spread;
 }
 
@@ -102,7 +82,7 @@ void summarise_rows(const FeatureRows& rows, std::size_t features_count, DataSum
       rows.are_bytes()
           ? summarise_bytes(rows, features_count, summary)
           : summarise_floats([&](const auto& visit) { return rows.for_each_float(visit); },
-                             features_count, summary);
+                             summary);
   if (read) return;
   std::ranges::fill(summary.mean, kNoValue);
   std::ranges::fill(summary.variance, kNoValue);
@@ -337,7 +317,7 @@ DataSummary Dataset::summarise(std::size_t entries) const {
     visit(std::span<const float>(targets_));
     return Status();
   };
-  SIGNET_CHECK(summarise_floats(all, targets_count(), targets), "targets are in memory");
+  SIGNET_CHECK(summarise_floats(all, targets), "targets are in memory");
   summary.target_mean = std::move(targets.mean);
   summary.target_variance = std::move(targets.variance);
   return summary;

@@ -8,6 +8,7 @@
 
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
+#include "core/data/storage/column_moments.hpp"
 
 namespace signet {
 namespace {
@@ -23,24 +24,13 @@ struct Fence {
 
 /// Quick test for outliers in a column: k of n values that are far away are at least about sqrt(n /
 /// k) deviations from the mean, whatever their distance.
-struct Spread {
-  double count = 0, sum = 0, squares = 0, low = 0, high = 0;
-
-  void add(double value) {
-    low = count == 0 ? value : std::min(low, value);
-    high = count == 0 ? value : std::max(high, value);
-    count += 1;
-    sum += value;
-    squares += value * value;
-  }
-  bool suspicious() const {
-    if (count < static_cast<double>(kReadingsMin)) return false;
-    const double mean = sum / count;
-    const double deviation = std::sqrt(std::max(0.0, squares / count - mean * mean));
-    const double farthest = std::max(high - mean, mean - low);
-    return farthest > 0.8 * std::min(9.0, std::sqrt(count - 1)) * deviation;
-  }
-};
+bool is_suspicious(const ColumnMoments& moments, std::size_t column) {
+  const std::uint64_t count = moments.count(column);
+  if (count < kReadingsMin) return false;
+  const double mean = moments.mean(column), deviation = std::sqrt(moments.variance(column));
+  const double farthest = std::max(moments.high(column) - mean, mean - moments.low(column));
+  return farthest > 0.8 * std::min(9.0, std::sqrt(static_cast<double>(count - 1))) * deviation;
+}
 
 /// Finds the range of all values of a column that are not outliers. `readings` are its
 /// ends and its median; the innermost value of each end is no outlier.
@@ -93,18 +83,16 @@ bool may_be_events(const std::vector<float>& readings, std::size_t count, const 
 
 /// Columns that may have outliers.
 Result<std::vector<PassedColumn>> suspicious_columns(const FloatPass& pass, std::size_t width) {
-  std::vector<Spread> spreads(width);
+  ColumnMoments moments(width);
   const Status done = pass([&](std::span<float> values) {
-    for (std::size_t row = 0; row < values.size(); row += width)
-      for (std::size_t i = 0; i < width; ++i)
-        if (!std::isnan(values[row + i])) spreads[i].add(double{values[row + i]});
+    moments.add(values);
     return false;
   });
   if (!done) return done.error();
   std::vector<PassedColumn> columns;
   for (std::size_t i = 0; i < width; ++i)
-    if (spreads[i].suspicious())
-      columns.push_back({i, width, static_cast<std::size_t>(spreads[i].count)});
+    if (is_suspicious(moments, i))
+      columns.push_back({i, width, static_cast<std::size_t>(moments.count(i))});
   return columns;
 }
 

@@ -6,6 +6,7 @@
 
 #include "core/base/check.hpp"
 #include "core/data/dataset.hpp"
+#include "core/data/storage/column_moments.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
 #include "core/predict/predictor.hpp"
 #include "core/predict/trained_inputs.hpp"
@@ -18,58 +19,40 @@ constexpr std::size_t kSamplesMax = 20'000;
 /// file small.
 constexpr std::size_t kOwnRangesMax = 4096;
 
-struct Column {
-  float low = INFINITY, high = -INFINITY;
-  double sum = 0, squares = 0;  ///< the latter around the mean
-  std::size_t count = 0;
-
-  void add(float value) {
-    if (std::isnan(value)) return;
-    low = std::min(low, value);
-    high = std::max(high, value);
-    const double away = count > 0 ? double{value} - mean() : 0;
-    sum += static_cast<double>(value);
-    ++count;
-    squares += away * (double{value} - mean());
-  }
-  double mean() const { return sum / static_cast<double>(count); }
-
-  /// True if these moments may be the column's own, which boards round to their standard error.
-  bool explains(float its_mean, float its_deviation) const {
-    if (low == high) return low == its_mean;
-    const auto n = static_cast<double>(count);
-    const double error = double{its_deviation} / std::sqrt(n);
-    return std::abs(mean() - double{its_mean}) <= 2 * error &&
-           std::abs(std::sqrt(squares / n) - double{its_deviation}) <= error;
-  }
-};
+/// True if these moments may be the column's own, which boards round to their standard error.
+bool explains(const ColumnMoments& own, std::size_t column, double mean, double deviation) {
+  if (own.low(column) == own.high(column)) return own.low(column) == mean;
+  const double error = deviation / std::sqrt(static_cast<double>(own.count(column)));
+  return std::abs(own.mean(column) - mean) <= 2 * error &&
+         std::abs(std::sqrt(own.variance(column)) - deviation) <= error;
+}
 
 /// `rows` are those of all samples, or the rows of all windows.
 void describe_inputs(ModelCard& card, const FeatureRows& rows) {
   const std::size_t width = card.columns_count();
   const bool own = width <= kOwnRangesMax;
-  std::vector<Column> columns(own ? width : 1);
-  const Status read = rows.for_each_float([&](std::span<const float> values) {
-    for (std::size_t i = 0; i < values.size(); ++i) columns[own ? i % width : 0].add(values[i]);
-  });
-  if (!read) return;
+  const Normalisation& fleet = card.normalisation;
+  // With a normalisation per feature, the means are those of all agents.
+  const bool has_means = fleet.mean.size() == card.inputs_count();
+  const std::size_t stride = card.inputs_count() / width;
+  std::vector<double> centres(own ? width : 1);
+  for (std::size_t i = 0; own && has_means && i < width; ++i)
+    centres[i] = double{fleet.mean[i * stride]};
+  ColumnMoments columns(centres);
+  if (!rows.for_each_float([&](std::span<const float> values) { columns.add(values); })) return;
   card.seen = {};
   card.missing.clear();
   const float filler = card.missing_values().front();
-  const Normalisation& fleet = card.normalisation;
-  for (const Column& column : columns) {
-    const std::size_t input = card.seen.low.size() * (card.inputs_count() / width);
-    const bool is_empty = column.count == 0;
-    if (own && !is_empty && fleet.mean.size() == card.inputs_count() &&
-        !column.explains(fleet.mean[input], fleet.deviation[input]))
+  for (std::size_t i = 0; i < columns.width(); ++i) {
+    const bool is_empty = columns.count(i) == 0;
+    if (own && has_means && !is_empty &&
+        !explains(columns, i, centres[i], double{fleet.deviation[i * stride]}))
       card.seen.is_partial = true;
-    card.seen.low.push_back(is_empty ? -kNoLimit : column.low);
-    card.seen.high.push_back(is_empty ? kNoLimit : column.high);
-    // With a normalisation per feature, the means are those of all agents.
-    if (card.normalisation.mean.size() != card.inputs_count())
-      card.missing.push_back(is_empty ? filler : static_cast<float>(column.mean()));
+    card.seen.low.push_back(is_empty ? -kNoLimit : static_cast<float>(columns.low(i)));
+    card.seen.high.push_back(is_empty ? kNoLimit : static_cast<float>(columns.high(i)));
+    if (!has_means) card.missing.push_back(is_empty ? filler : static_cast<float>(columns.mean(i)));
   }
-  if (!card.data.series.keeps_windows() || columns.size() == 1) return;
+  if (!card.data.series.keeps_windows() || columns.width() == 1) return;
   for (std::vector<float>* each : {&card.seen.low, &card.seen.high, &card.missing})
     *each = for_windows(*each, card.data.series.rows);
 }
