@@ -25,13 +25,6 @@ namespace signet {
 
 namespace {
 
-/// True if the reading would have accepted these tables with the sizes of `spec`.
-bool has_sizes_of(const Dataset& data, const DataSpec& spec) {
-  const auto is_class = [&](std::int32_t label) { return std::cmp_less(label, spec.classes); };
-  return (spec.input.empty() || element_count(spec.input) == data.features_count()) &&
-         (spec.gathers_classes || std::ranges::all_of(data.labels(), is_class));
-}
-
 void log_data(const std::string& path, const Dataset& data, const DataSpec& spec) {
   log_info("{}: {} samples", path, data.size());
   for (const std::string& line : describe(data, spec)) log_info("  {}", line);
@@ -132,8 +125,7 @@ bool BoardData::unchanged() const {
 }
 
 bool BoardData::suits(const Dataset& data, const DataSpec& spec) const {
-  return spec == spec_ || (format_->has_columns() && without_sizes(spec) == without_sizes(spec_) &&
-                           has_sizes_of(data, spec));
+  return spec == spec_ || (format_->has_columns() && loads_alike(data, spec_, spec));
 }
 
 Result<Dataset> BoardData::read_anew(const DataSpec& spec) {
@@ -203,22 +195,13 @@ Result<BoardSamples> BoardData::load_beside(const std::string& path, const DataS
   return BoardSamples{*data};
 }
 
-/// Gathered words become inputs, and the model has outputs for the labels of unused rows, too.
-bool BoardData::measures_by_loading(const DataSpec& spec) const {
-  const auto is_open = [](const Category& column) { return column.words.empty(); };
-  if (std::ranges::any_of(spec.table.categories, is_open)) return false;
-  if (spec.gathers_classes) return !keep_.any();
-  return spec.classes != kClassesMax ||
-         !(keep_.any() || spec.series.windows() || storage_.shards > 1);
-}
-
 Result<DataSizes> BoardData::measure(const DataSpec& spec) {
   if (path_.empty()) return no_data_path();
   measured_.reset();
   const auto format = find_format(spec.format);
   if (!format || !(*format)->has_columns()) return measure_data(spec, path_, machine_);
   // Data that cannot be loaded may still have sizes. load() then reports the error.
-  if (measures_by_loading(spec))
+  if (can_measure_loaded(spec, {.has_all_rows = !keep_.any(), .is_shard = storage_.shards > 1}))
     if (auto data = read_anew(spec))
       return measure_loaded(spec, path_, measured_.emplace(*std::move(data)));
   const auto sources = find_sources(spec, {path_}, Part::Train, machine_.list, true);

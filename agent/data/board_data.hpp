@@ -82,7 +82,6 @@ class BoardData {
   };
 
   Result<Dataset> read_anew(const DataSpec& spec);
-  bool measures_by_loading(const DataSpec& spec) const;
   bool suits(const Dataset& data, const DataSpec& spec) const;
   Result<BoardSamples> filtered(Result<Dataset> data);
   void open_cache(const DataSpec& spec, const std::vector<Source>& files);

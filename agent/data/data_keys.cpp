@@ -10,12 +10,6 @@
 
 namespace signet {
 
-DataSpec without_sizes(DataSpec spec) {
-  spec.input.clear();
-  spec.classes = std::min<std::size_t>(spec.classes, 1);
-  return spec;
-}
-
 // A job's text has the settings that only matter for training, and a model file the derived ones.
 std::uint64_t settings_key(const DataSpec& spec, const std::string& shard,
                            const DataFiles& machine) {

@@ -9,10 +9,6 @@
 
 namespace signet {
 
-/// `spec` without the model's input shape and number of classes, which a job may leave open. They
-/// only decide whether tables and sounds are accepted, and change none of their values.
-DataSpec without_sizes(DataSpec spec);
-
 /// Identifies how this version of Signet reads data with these settings.
 std::uint64_t settings_key(const DataSpec& spec, const std::string& shard,
                            const DataFiles& machine);

@@ -345,10 +345,14 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   return_freed_memory();  // that of the survey
   return_large_blocks();
   const DataStorage storage = scratch_storage();
+  TrialTable table(files);
   std::vector<DataSizes> sizes;
   std::set<std::string> classes;
   for (const std::string& path : paths) {
-    auto own = measure_data(job->data, path, files, Part::Train, {.storage = &storage});
+    // The table holds one board at a time, so the samples of several would be loaded in vain.
+    auto own = paths.size() == 1
+                   ? table.measure(path, draft.is_log ? with_times(job->data) : job->data)
+                   : measure_data(job->data, path, files, Part::Train, {.storage = &storage});
     if (!own) return own.error();
     classes.insert(own->classes.begin(), own->classes.end());
     own->has_unused_marks = !unused_marks(job->data, path, *own, files).empty();
@@ -359,6 +363,7 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   if (takes_labels_from_periods(job->data)) {
     warn_of_spellings(classes, findings);
   } else if (job->data.gathers_classes && list_classes(sizes, draft, findings)) {
+    table.release();
     return try_job(paths, draft, agents, files, findings);
   }
   DataSizes others;
@@ -377,9 +382,10 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   auto sized = with_sizes(*job, sizes, others);
   const auto network = sized ? Network::create(sized->model) : sized.error();
   if (!network) return network.error();
-  if (draft.needs_normal_class)
+  if (draft.needs_normal_class) {
+    table.release();
     if (auto added = add_normal_class(paths, files, draft, *sized, findings); !added) return added;
-  TrialTable table(files);
+  }
   const auto stretch =
       draft.is_log ? choose_stretch(paths, *sized, table) : Result<std::int64_t>(0);
   if (!stretch) return stretch.error();

@@ -82,14 +82,12 @@ class TestedClasses {
 
 Result<std::int64_t> choose_stretch(const std::vector<std::string>& paths, const Job& job,
                                     TrialTable& table) {
-  DataSpec with_times = job.data;
-  with_times.series.stretch_ms = 1;
   const double share = job.evaluate.holdout.value_or(0);
   TestedClasses classes(share);
   std::vector<std::int64_t> lengths;
   for (const std::string& path : paths) {
     if (!lengths.empty()) classes.add(table.data());
-    if (auto loaded = table.load(path, with_times); !loaded) return loaded.error();
+    if (auto loaded = table.load(path, with_times(job.data)); !loaded) return loaded.error();
     const std::int64_t length = stretch_length_for(table.data().origins().ms);
     lengths.push_back(held_with(table.data(), length, share).empty() ? 0 : length);
   }

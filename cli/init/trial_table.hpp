@@ -6,11 +6,15 @@
 #include <string>
 
 #include "core/data/dataset.hpp"
+#include "core/data/settings/sizes.hpp"
 #include "core/input/reading.hpp"
 
 namespace signet {
 
-/// Makes `data` hold out stretches of this length. They must have been loaded with data.stretch.
+/// `spec` with stretches of any length, so that its samples get their times.
+DataSpec with_times(DataSpec spec);
+
+/// Makes `data`, whose samples must have their times, hold out stretches of this length.
 void set_stretch(Dataset& data, std::int64_t length_ms);
 
 /// The samples of one board at a time, as its agent would load them.
@@ -18,9 +22,11 @@ class TrialTable {
  public:
   explicit TrialTable(const DataFiles& files) : files_(files) {}
 
-  /// Reads nothing if only the length of the stretches differs from the last call. Fails like
-  /// load_dataset().
+  /// Reads nothing if only the sizes or the length of the stretches differ from the last call.
+  /// Fails like load_dataset().
   Status load(const std::string& path, const DataSpec& spec);
+  /// Like measure_data(), but keeps the samples for the next load() if it can.
+  Result<DataSizes> measure(const std::string& path, const DataSpec& spec);
   void release() { data_.reset(); }
 
   // These need a successful load().

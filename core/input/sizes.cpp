@@ -111,6 +111,15 @@ Result<DataSizes> measure_data(const DataSpec& spec, const std::string& path,
   });
 }
 
+// Gathered words become inputs, and the model has outputs for the labels of unused rows, too.
+bool can_measure_loaded(const DataSpec& spec, LoadedPart part) {
+  const auto is_open = [](const Category& column) { return column.words.empty(); };
+  if (std::ranges::any_of(spec.table.categories, is_open)) return false;
+  if (spec.gathers_classes) return part.has_all_rows;
+  return spec.classes != kClassesMax ||
+         (part.has_all_rows && !part.is_shard && !spec.series.windows());
+}
+
 Result<DataSizes> measure_loaded(const DataSpec& spec, const std::string& path,
                                  const Dataset& data) {
   DataSizes sizes{.shape = {data.columns_count()}};
@@ -123,6 +132,22 @@ Result<DataSizes> measure_loaded(const DataSpec& spec, const std::string& path,
   const Status plain =
       check_free_text(sizes, data.notes().lines - data.notes().lines_left_out, path);
   return plain ? Result(std::move(sizes)) : plain.error();
+}
+
+DataSpec without_sizes(DataSpec spec) {
+  spec.input.clear();
+  spec.classes = std::min<std::size_t>(spec.classes, 1);
+  return spec;
+}
+
+bool has_sizes_of(const Dataset& data, const DataSpec& spec) {
+  const auto is_class = [&](std::int32_t label) { return std::cmp_less(label, spec.classes); };
+  return (spec.input.empty() || element_count(spec.input) == data.features_count()) &&
+         (spec.gathers_classes || std::ranges::all_of(data.labels(), is_class));
+}
+
+bool loads_alike(const Dataset& data, const DataSpec& loaded_with, const DataSpec& spec) {
+  return without_sizes(spec) == without_sizes(loaded_with) && has_sizes_of(data, spec);
 }
 
 }  // namespace signet
