@@ -1,6 +1,8 @@
 #include "core/base/text.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <cstring>
 
 #include "core/base/check.hpp"
 
@@ -34,10 +36,19 @@ bool continues_character(char c) {
 }
 
 bool is_ascii(std::string_view text) {
-  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
+  constexpr std::size_t word = sizeof(std::uint64_t);
+  std::uint64_t bits = 0;
+  for (; text.size() >= word; text.remove_prefix(word)) {
+    std::uint64_t bytes = 0;
+    std::memcpy(&bytes, text.data(), word);
+    bits |= bytes;
+  }
+  for (const char byte : text) bits |= static_cast<unsigned char>(byte);
+  return (bits & 0x8080'8080'8080'8080U) == 0;
 }
 
 bool is_utf8(std::string_view text) {
+  if (is_ascii(text)) return true;
   for (std::size_t bytes = 1; bytes > 0 && !text.empty(); text.remove_prefix(bytes))
     bytes = text_detail::character_bytes(text);
   return text.empty();

@@ -112,9 +112,10 @@ struct Content {
   void add(std::string_view text, NumberForms& forms, std::size_t column) {
     constexpr std::size_t words_max = 1000;  // limit, because texts such as remarks may all differ
     ++lines;
-    const auto quantity = split_unit(text);
-    if (const auto number = forms.parse(quantity ? quantity->number : text, 0, column);
-        number && *number == *number) {
+    auto number = forms.parse(text, 0, column);
+    if (const auto quantity = number ? std::nullopt : split_unit(text))
+      number = forms.parse(quantity->number, 0, column);
+    if (number && *number == *number) {
       range.low = numbers == 0 ? *number : std::min(range.low, *number);
       range.high = numbers == 0 ? *number : std::max(range.high, *number);
       ++numbers;

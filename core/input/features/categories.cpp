@@ -7,6 +7,8 @@
 #include <memory>
 #include <set>
 #include <span>
+#include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "core/base/error.hpp"
@@ -19,6 +21,10 @@
 
 namespace signet {
 namespace {
+
+struct SpellingHash : std::hash<std::string_view> {
+  using is_transparent = void;  // NOLINT(readability-identifier-naming): the standard's name
+};
 
 /// The words of one column.
 class Vocabulary {
@@ -100,7 +106,8 @@ class Vocabulary {
 
   const Category& category_;
   MissingCodes missing_;
-  std::map<std::string, std::int32_t, std::less<>> numbers_, spellings_;
+  std::map<std::string, std::int32_t, std::less<>> numbers_;
+  std::unordered_map<std::string, std::int32_t, SpellingHash, std::equal_to<>> spellings_;
   std::multimap<std::string, std::int32_t> similar_;  // by the words in lower case
   std::set<std::string> gathered_;
   std::string first_unknown_;

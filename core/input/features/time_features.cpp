@@ -1,5 +1,6 @@
 // Appends the features of data.time: the place of a row's time in the day or week, on a circle.
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <memory>
 #include <numbers>
@@ -45,19 +46,32 @@ class TimeFeatureStep final : public RowFilter {
   std::vector<float> values_;
 };
 
+std::array<float, 2> on_circle(double turn) {
+  const double angle = 2 * std::numbers::pi * turn;
+  return {static_cast<float>(std::sin(angle)), static_cast<float>(std::cos(angle))};
+}
+
+std::array<float, 2> place_in_cycle(TimeFeature feature, const WrittenTime& time) {
+  constexpr double day_ms = 86'400'000;
+  static const auto weekdays = [] {
+    std::array<std::array<float, 2>, 7> all{};
+    for (std::size_t day = 0; day < all.size(); ++day)
+      all[day] = on_circle(static_cast<double>(day) / static_cast<double>(all.size()));
+    return all;
+  }();
+  if (feature == TimeFeature::Hour && time.has_clock) return on_circle(time.clock_ms / day_ms);
+  if (feature == TimeFeature::Weekday && time.has_date && !time.is_ambiguous())
+    return weekdays.at(static_cast<std::size_t>(time.weekday()));
+  return {NAN, NAN};
+}
+
 }  // namespace
 
 void append_time_features(const SeriesSpec& series, const std::optional<WrittenTime>& time,
                           std::vector<float>& values) {
-  constexpr double day_ms = 86'400'000, week = 7;
-  for (const TimeFeature feature : series.time_features) {
-    std::optional<double> turn;
-    if (time && feature == TimeFeature::Hour && time->has_clock) turn = time->clock_ms / day_ms;
-    if (time && feature == TimeFeature::Weekday && time->has_date && !time->is_ambiguous())
-      turn = time->weekday() / week;
-    values.push_back(turn ? static_cast<float>(std::sin(2 * std::numbers::pi * *turn)) : NAN);
-    values.push_back(turn ? static_cast<float>(std::cos(2 * std::numbers::pi * *turn)) : NAN);
-  }
+  for (const TimeFeature feature : series.time_features)
+    for (const float value : place_in_cycle(feature, time.value_or(WrittenTime())))
+      values.push_back(value);
 }
 
 std::unique_ptr<RowSink> make_time_features(Reading& reading, RowSink& next) {

@@ -1,6 +1,7 @@
 #include "core/input/table/json_lines.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "core/base/error.hpp"
@@ -83,17 +84,18 @@ class Flattener final : public Json::json_sax_t {
     problem = past_json_limit(what);
     return false;
   }
-  bool is_inside() const { return is_named_ || !levels_.empty(); }
+  bool is_inside() const { return is_named_ || depth_ > 0; }
+  Level& level() { return levels_[depth_ - 1]; }
   bool name(const std::string& text) {
-    name_.resize(levels_.back().name_size);
-    name_ += (levels_.size() > 1 || is_named_ ? "." : "") + text;
+    name_.resize(level().name_size);
+    if (depth_ > 1 || is_named_) name_ += '.';
+    name_ += text;
     return name_.size() <= kJsonNameBytesMax ||
            refuse("a nested key's full name has more than " + std::to_string(kJsonNameBytesMax) +
                   " bytes");
   }
   bool name_item() {
-    return levels_.empty() || !levels_.back().is_array ||
-           name(std::to_string(levels_.back().items++));
+    return depth_ == 0 || !level().is_array || name(std::to_string(level().items++));
   }
   bool value(std::string_view text) {
     if (!is_inside() || !name_item()) return false;
@@ -101,22 +103,23 @@ class Flattener final : public Json::json_sax_t {
     return !problem;
   }
   bool open(bool is_array) {
-    if (levels_.size() == kJsonDepthMax)
+    if (depth_ == kJsonDepthMax)
       return refuse("the JSON is nested more than " + std::to_string(kJsonDepthMax) +
                     " levels deep");
     if (!name_item()) return false;
-    levels_.push_back({name_.size(), is_array});
+    levels_.at(depth_++) = {name_.size(), is_array};
     return true;
   }
   bool close() {
-    levels_.pop_back();
+    --depth_;
     return true;
   }
 
   const StoreJsonValue& store_;
   std::string name_;
   bool is_named_;
-  std::vector<Level> levels_;
+  std::array<Level, kJsonDepthMax> levels_{};
+  std::size_t depth_ = 0;
 };
 
 /// Stores the values of `json`, with `root` before their keys. Without a root, it must be an
@@ -152,14 +155,28 @@ std::string_view topic_before_object(std::string_view line) {
   return plain && begins_json_line(line.substr(brace)) ? topic : "";
 }
 
+/// Searches in pieces, because a file may have only one of the two kinds of line break.
+std::size_t line_length(std::string_view text) {
+  constexpr std::size_t piece_bytes = 512;
+  for (std::size_t at = 0; at < text.size(); at += piece_bytes) {
+    const std::string_view piece = text.substr(at, piece_bytes);
+    const std::size_t feed = piece.find('\n');
+    if (const std::size_t end = std::min(feed, piece.substr(0, feed).find('\r'));
+        end < piece.size())
+      return at + end;
+  }
+  return text.size();
+}
+
 Error too_long_line() {
   return make_error(ErrorKind::Malformed, "the line has more than 16 MiB, which is the limit",
                     "write one JSON object per line");
 }
 
-bool is_time_of_message(const std::string& key, std::string_view value) {
+bool is_time_of_message(std::string_view key, std::string_view value) {
   if (const auto number = parse_number(value))
-    return unix_time(*number) && (names_time(key) || key == "tst" || key == "last_seen");
+    return unix_time(*number) &&
+           (names_time(std::string(key)) || key == "tst" || key == "last_seen");
   const auto time = parse_time(value);
   return time && time->has_date && time->has_clock;
 }
@@ -208,14 +225,14 @@ void JsonLines::feed(std::string_view text) {
   text_ += text;
 }
 
-bool JsonLines::store(const std::string& column, std::string_view value) {
+bool JsonLines::store(std::string_view column, std::string_view value) {
   if (column == "retain") is_retained_ = value == "1" || value == "true";
   if (const auto found = places_.find(column); found != places_.end()) {
     cells_[found->second] = value;
   } else if (learns_) {
     if (columns_.size() == kJsonColumnsMax) return false;
     places_.emplace(column, columns_.size());
-    columns_.push_back(column);
+    columns_.emplace_back(column);
     cells_.emplace_back(value);
   } else if (other_key_.empty()) {
     other_key_ = column;
@@ -223,7 +240,7 @@ bool JsonLines::store(const std::string& column, std::string_view value) {
   return true;
 }
 
-bool JsonLines::add(const std::string& key, std::string_view value) {
+bool JsonLines::add(std::string_view key, std::string_view value) {
   if (!splits_messages_) return store(key, value);
   if (key == kPayload || key.starts_with("payload.")) {
     if (message_.values.size() <= kJsonColumnsMax) message_.values.emplace_back(key, value);
@@ -262,7 +279,7 @@ std::optional<Error> JsonLines::take_message() {
   is_message_ = message_.has_time && !message_.topic.empty() && (!values.empty() || has_messages_);
   if (is_message_) {
     has_messages_ = true;
-    stored = stored && store(std::string(kPayload), "");
+    stored = stored && store(kPayload, "");
     // Devices describe themselves to Home Assistant in such topics.
     if (values.size() > kMessageValuesMax || message_.topic.ends_with("/config")) values.clear();
   } else {
@@ -275,7 +292,11 @@ std::optional<Error> JsonLines::split(std::string_view topic, std::string_view o
   const std::size_t known = columns_.size();
   const std::string other_key = other_key_;
   for (std::string& cell : cells_) cell.clear();
-  message_ = {};
+  // The memory of the message is kept for the next one.
+  message_.topic.clear();
+  message_.values.clear();
+  message_.has_time = false;
+  message_.next = 0;
   is_message_ = false;
   const auto keep = [this](const std::string& key, std::string_view value) {
     return add(key, value);
@@ -308,17 +329,19 @@ std::optional<Error> JsonLines::split(std::string_view line) {
 bool JsonLines::next_reading(CsvRecord& record) {
   if (!is_message_ || message_.next == message_.values.size()) return false;
   const auto& [key, value] = message_.values[message_.next++];
-  store("topic", message_.topic + key.substr(kPayload.size()));
-  store(std::string(kPayload), value);
-  record = {.line = line_,
-            .fields = {cells_.begin(), cells_.end()},
-            .problem = {},
-            .is_retained = is_retained_};
+  const std::size_t topic_bytes = message_.topic.size();
+  store("topic", message_.topic.append(key, kPayload.size()));
+  message_.topic.resize(topic_bytes);
+  store(kPayload, value);
+  record.line = line_;
+  record.fields.assign(cells_.begin(), cells_.end());
+  record.problem.reset();
+  record.quoted = record.unfinished = false;
+  record.is_retained = is_retained_;
   return true;
 }
 
 Result<bool> JsonLines::next(CsvRecord& record) {
-  const auto is_break = [](char c) { return c == '\n' || c == '\r'; };
   while (!next_reading(record)) {
     if (at_ == text_.size()) return false;
     if (std::exchange(after_return_, false) && text_[at_] == '\n') {
@@ -326,7 +349,7 @@ Result<bool> JsonLines::next(CsvRecord& record) {
       continue;
     }
     const std::string_view rest = std::string_view(text_).substr(searched_);
-    searched_ += static_cast<std::size_t>(std::ranges::find_if(rest, is_break) - rest.begin());
+    searched_ += line_length(rest);
     const std::string_view line = std::string_view(text_).substr(at_, searched_ - at_);
     if (line.size() > kRecordBytesMax && !has_independent_lines)
       return with_place({file_, line_ + 1}, too_long_line());

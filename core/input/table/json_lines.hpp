@@ -62,8 +62,8 @@ class JsonLines final : public RecordSplitter {
   std::optional<Error> split(std::string_view line);
   std::optional<Error> split(std::string_view topic, std::string_view object);
   std::optional<Error> take_message();
-  bool add(const std::string& key, std::string_view value);
-  bool store(const std::string& column, std::string_view value);
+  bool add(std::string_view key, std::string_view value);
+  bool store(std::string_view column, std::string_view value);
   void open_payload();
   bool next_reading(CsvRecord& record);
 

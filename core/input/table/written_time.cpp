@@ -107,12 +107,12 @@ bool read_date(TimeTokens tokens, DateOrder order, const TimeToken* late_year, W
 
 /// Milliseconds of a fraction such as that of 12:00:00.5.
 std::int32_t fraction_ms(std::string_view digits) {
-  double value = 0, place = 100;
+  std::int32_t value = 0, place = 100;
   for (const char c : digits.substr(0, 3)) {
     value += place * (c - '0');
     place /= 10;
   }
-  return static_cast<std::int32_t>(value);
+  return value;
 }
 
 bool set_clock(int hour, int minute, int second, WrittenTime& time) {
@@ -268,6 +268,36 @@ bool read_time(TimeTokens tokens, DateOrder order, WrittenTime& time) {
   return date.empty() ? late_year == nullptr : read_date(date, order, late_year, time);
 }
 
+/// 2024-05-31T12:00:00 or 2024-05-31 12:00:00, with an optional fraction and Z. Most logs have this
+/// form, whose parts stand at fixed places, so that they need no tokens.
+std::optional<WrittenTime> read_iso(std::string_view text) {
+  constexpr std::size_t length = 19;
+  if (text.size() < length || text[4] != '-' || text[7] != '-' ||
+      (text[10] != 'T' && text[10] != ' ') || text[13] != ':' || text[16] != ':')
+    return std::nullopt;
+  unsigned largest = 0;  // other characters count as large digits
+  const auto digit = [&](char c) {
+    largest = std::max(largest, static_cast<unsigned>(c - '0'));
+    return c - '0';
+  };
+  const auto two = [&](std::size_t at) { return 10 * digit(text[at]) + digit(text[at + 1]); };
+  const int year = 100 * two(0) + two(2), month = two(5), day = two(8);
+  const int hour = two(11), minute = two(14), second = two(17);
+  WrittenTime time{.has_offset = text.ends_with('Z')};
+  std::string_view fraction = text.substr(length);
+  if (time.has_offset && !fraction.empty()) fraction.remove_suffix(1);
+  if (fraction.size() > 1 && fraction[0] == '.') {
+    fraction.remove_prefix(1);
+    std::ranges::for_each(fraction, digit);
+  } else if (!fraction.empty()) {
+    return std::nullopt;
+  }
+  if (largest > 9 || !set_date(year, month, day, time) || !set_clock(hour, minute, second, time))
+    return std::nullopt;
+  time.clock_ms += fraction_ms(fraction);
+  return time;
+}
+
 std::int64_t moment(std::int32_t day, const WrittenTime& time) {
   return day * kDay + time.clock_ms - time.offset_ms;
 }
@@ -290,6 +320,8 @@ void append_hours_and_minutes(std::string& text, char before, std::int32_t ms) {
 
 std::optional<WrittenTime> parse_time(std::string_view text, DateOrder order) {
   constexpr std::size_t length_max = 48;
+  if (text.size() <= length_max)
+    if (const auto time = written_time_detail::read_iso(text)) return time;
   text = text.substr(0, text.find(" to "));  // A period has the time of its start.
   // Brackets enclose a time or, in Java, the name of the zone after it.
   if (text.ends_with(']'))

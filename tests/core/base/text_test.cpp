@@ -4,6 +4,17 @@
 
 namespace signet {
 
+TEST_CASE("an invalid byte is found at any place of a text", "[core][base]") {
+  for (std::size_t length = 1; length <= 25; ++length)
+    for (std::size_t at = 0; at < length; ++at) {
+      std::string text(length, '\x7F');
+      CHECK(is_ascii(text));
+      text[at] = '\x80';
+      CHECK_FALSE(is_ascii(text));
+      CHECK_FALSE(is_utf8(text));
+    }
+}
+
 TEST_CASE("UTF-8 has no surrogates, and no longer forms than necessary", "[core][base]") {
   for (const char* text : {"", "a\xC2\x80", "\xE0\xA0\x80", "\xED\x9F\xBF", "\xEE\x80\x80",
                            "\xF0\x90\x80\x80", "\xF4\x8F\xBF\xBF"})

@@ -1,5 +1,6 @@
 #include "core/input/table/written_time.hpp"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,33 @@ WrittenTime require_time(const std::string& text, DateOrder order = DateOrder::U
   const auto time = parse_time(text, order);
   REQUIRE(time);
   return *time;
+}
+
+std::vector<int> parts_of(const std::optional<WrittenTime>& time) {
+  if (!time) return {};
+  std::vector parts{time->day, time->other_day, time->clock_ms, time->offset_ms};
+  for (const bool part : {time->has_date, time->has_clock, time->has_offset, time->against_order})
+    parts.push_back(part ? 1 : 0);
+  return parts;
+}
+
+TEST_CASE("a time in the form of ISO 8601 is read like the same one in brackets",
+          "[core][data][time]") {
+  const std::string spoilers = "0369 -:.,TZ+x";
+  std::size_t valid = 0;
+  for (const std::string whole : {"2024-02-29T23:59:60", "1999-12-31 24:00:00Z",
+                                  "2024-05-31T14:05:07.5", "2024-05-31 14:05:07.123456789Z"})
+    for (std::size_t at = 0; at < whole.size(); ++at)
+      for (const char spoiler : spoilers)
+        for (const std::size_t length : {whole.size(), std::max<std::size_t>(at + 1, 19)}) {
+          std::string text = whole.substr(0, length);
+          text[at] = spoiler;
+          INFO(text);
+          const auto time = parse_time(text);
+          CHECK(parts_of(time) == parts_of(parse_time("[" + text + "]")));
+          valid += time ? 1 : 0;
+        }
+  CHECK(valid > 400);
 }
 
 TEST_CASE("one moment is read in the forms in which people and programs write it",
