@@ -1,4 +1,4 @@
-# A coordinator, and an agent that joins it by itself: docs/boards.md, Containers. Keys, runs and models are in
+# A coordinator, and an agent that joins it by itself: docs/fleets.md, Containers. Keys, runs and models are in
 # the volumes `coordinator` and `agent`; the data are train.csv and test.csv in the folder of this file.
 name: signet
 

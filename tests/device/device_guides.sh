@@ -36,7 +36,7 @@ make_tables() {
   rm -rf "$made"
   mkdir -p "$made"
   quietly "data: digits" "$root/build/digits.log" \
-    run_in "$made" bash -euo pipefail -c "$(commands_of $device_guide data)"
+    run_in "$made" bash -euo pipefail -c "$(commands_of docs/fleets.md data)"
   rm -rf "$folder"
   mv "$made" "$folder"
 }

@@ -5,7 +5,7 @@ set -euo pipefail
 tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
-root=$scratch/signet caller_folder=$scratch device_guide=docs/boards.md
+root=$scratch/signet caller_folder=$scratch fleet_guide=docs/fleets.md
 export HOME=$scratch LC_ALL=C.UTF-8
 # shellcheck source=tools/dev/common.sh
 source "$tree/tools/dev/common.sh"

@@ -44,7 +44,7 @@ if command -v dpkg >/dev/null; then
 fi
 
 # Of the files of two series in one folder, the scripts take the later one, which a plain sort puts first.
-root=$folder device_guide=docs/boards.md
+root=$folder fleet_guide=docs/fleets.md
 # shellcheck source=tools/dev/package.sh
 source "$here/../../tools/dev/package.sh"
 # shellcheck source=tools/dev/archive.sh

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # ./dev image and ./dev push: OCI images of the Debian packages, and their Helm chart. Sourced by ./dev, which sets root.
-: "${root:?}" "${device_guide:?}"
+: "${root:?}" "${fleet_guide:?}"
 
 readonly image_names='signet-coordinator signet-agent' image_architectures='amd64 arm64'
 
@@ -114,10 +114,10 @@ in_podman() { # COMMAND...
     CONTAINERS_STORAGE_CONF="$image_work/storage.conf" "$@")
 }
 compose() { in_podman podman-compose "$@" >>"$image_work/compose.log" 2>&1; }
-# A command of docs/boards.md, where the images and compose.yaml are.
+# A command of docs/fleets.md, where the images and compose.yaml are.
 image_line() { # NUMBER [IMAGE]
   local command
-  command=$(commands_of "$device_guide" containers | sed -n "$1{s# signet-coordinator-# ${2:-}-#; p}")
+  command=$(commands_of "$fleet_guide" containers | sed -n "$1{s# signet-coordinator-# ${2:-}-#; p}")
   in_podman bash -euc "$command" >>"$image_work/compose.log" 2>&1
 }
 container() { printf 'signet-test_%s_1' "$1"; } # SERVICE
