@@ -8,7 +8,8 @@
 namespace signet {
 
 float default_weight_decay(const Job& job, double samples) {
-  // docs/voting.md explains the values.
+  // Small data sets overfit sooner. In an endless run, growing parameters would adapt ever more
+  // slowly to new data.
   constexpr double kPrior = 3, kMost = 1e-3, kLeastOfEndless = 1e-4;
   if (!vote_method(job).has_default_decay || job.training.weight_decay || !job.start.empty())
     return 0;

@@ -15,7 +15,7 @@ namespace signet {
 /// the noised gradient in units of the noise. With its mean 1 + e over the run so far, the noise
 /// makes the share p = atan(1 / sqrt(e)) / pi of the signs mismatch, and
 ///   eta_k = c * rms(x_0) / sqrt(K) * warm_up(k) * anneal(k),  c = 13 sqrt(1 - 2 p).
-/// c has limits, since the estimate is noisy itself. docs/voting.md explains the values.
+/// c has limits, since the estimate is noisy itself.
 class NoisedRate final : public RateController {
  public:
   NoisedRate(std::uint64_t rounds, const RunFacts& facts)
