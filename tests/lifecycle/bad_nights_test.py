@@ -23,7 +23,7 @@ def readings(seed: str, spoiled: int = 0, factor: float = 1, count: int = 1500) 
     return "\n".join(lines) + "\n"
 
 
-class BadNights(FleetCase):
+class NightsCase(FleetCase):
     command = ("serve",)
 
     def open_with(self, boards: str, moves_date: bool = False) -> None:
@@ -34,6 +34,8 @@ class BadNights(FleetCase):
     def problems(self) -> list[tuple[str, list[str]]]:
         return [(one["problem"], one["boards"]) for one in self.fleet.health()["problems"] if one["needs_action"]]
 
+
+class Week(NightsCase):
     def test_a_board_with_spoiled_rows_keeps_its_model_for_a_week(self) -> None:
         self.open_with("abc", moves_date=True)
         self.train(JOB)
@@ -48,6 +50,8 @@ class BadNights(FleetCase):
         self.fleet.calendar.pass_days(1)
         self.assertIn("its model is in use on 'a', 'b', 'c'", self.train(JOB))
 
+
+class BadNights(NightsCase):
     def test_the_remedy_ends_a_hold_and_a_real_change_has_none(self) -> None:
         self.open_with("abc")
         self.train(JOB)

@@ -1,4 +1,6 @@
-"""A date that a test moves while its programs run. Their monotonic clocks, and so all deadlines, stay real."""
+"""A date that a test moves while its programs run. Their monotonic clocks, and so all deadlines, stay real.
+
+Tests that use it need the option LONG, because programs with the address sanitizer hang under libfaketime."""
 
 import glob
 import os
