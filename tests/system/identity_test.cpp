@@ -278,8 +278,9 @@ TEST_CASE("recorded traffic reveals nothing, and is useless when it is sent agai
   }
   for (const char* word : {"agent-0", "signet 0", "SGJN", "SGRD"})
     CHECK(recorded.find(word) == std::string::npos);
-  // The board is lost; its recorded connection says all of it once more.
-  require_soon(scene, [&] { return scene.agent("agent-0").at("state") == "lost"; });
+  // After the silence, no vote of the board is under way. Its recorded connection then says all of
+  // it once more.
+  require_soon(scene, [&] { return scene.status().at("agents_live") == 0; });
   const auto votes = scene.agent("agent-0").at("votes");
   for (int i = 0; i < 5; ++i) {
     const Wiretap nothing(free_ports(), scene.port());

@@ -53,12 +53,14 @@ TEST_CASE("signet status and agents describe a run, a killed agent and a killed 
   }
 
   agents[1].kill();
-  require_soon(scene, [&] { return agent(scene, 1).at("state") == "lost"; });
+  // An agent that dies after its vote is lost at once, when the update finds no connection. One
+  // that dies before it is lost after the silence. Either counts as live until the silence ends.
+  require_soon(scene, [&] { return status(scene).at("agents_live") == 2; });
   const json lost = agent(scene, 1);
+  CHECK(lost.at("state") == "lost");
   CHECK(lost.at("remark").get<std::string>().rfind("lost ", 0) == 0);
   CHECK(lost.at("heard_s").get<double>() >= knobs.silence_s);
   CHECK(agent(scene, 0).at("state") == "voting");
-  CHECK(status(scene).at("agents_live") == 2);
 
   coordinator.kill();
   CHECK(is_socket(socket));
