@@ -5,24 +5,10 @@
 #include <span>
 #include <utility>
 
+#include "core/base/median.hpp"
 #include "core/data/settings/spec.hpp"
 
 namespace signet {
-namespace {
-
-/// The smallest value that at least half of all do not exceed. For a few values, counting takes a
-/// fraction of the time of median_of(), whose branches are unpredictable.
-std::int64_t lower_median_of_few(std::span<const std::int64_t> values) {
-  std::int64_t median = SensorRhythm::kForEver;
-  for (const std::int64_t value : values) {
-    std::size_t below = 0;
-    for (const std::int64_t other : values) below += other <= value ? 1 : 0;
-    median = std::min(median, 2 * below >= values.size() ? value : median);
-  }
-  return median;
-}
-
-}  // namespace
 
 bool SensorRhythm::may_recur(std::int64_t gap_ms) {
   return gap_ms >= 3 * kMsPerHour && (gap_ms <= 21 * kMsPerHour || gap_ms >= kMsPerDay);
@@ -42,7 +28,10 @@ void SensorRhythm::add(std::int64_t ms, float value) {
   if (is_late && step.length_ms > 3 * usual_ms_) pauses_.push_back(step);
   steps_ms_.at(steps_++ % steps_ms_.size()) = step.length_ms;
   if (!is_late && steps_ > steps_ms_.size() && steps_ % steps_ms_.size() != 0) return;
-  usual_ms_ = lower_median_of_few(std::span(steps_ms_).first(std::min(steps_, steps_ms_.size())));
+  const auto steps = std::span(steps_ms_).first(std::min(steps_, steps_ms_.size()));
+  // A value that most steps have is their median, as it is in most logs.
+  if (2 * std::ranges::count(steps, usual_ms_) <= std::ssize(steps))
+    usual_ms_ = median_of(std::vector(steps.begin(), steps.end()), Middle::Lower);
   const std::int64_t oldest_ms = ms - 15 * kMsPerDay;
   since_ms_ = std::max(
       {since_ms_, oldest_ms, pauses_.size() > kPausesMax ? pauses_[1].from_ms : since_ms_});

@@ -7,7 +7,8 @@ signet_add_tests(input SOURCES
   derived/statistics_test.cpp features/row_interval_test.cpp derived/changes_test.cpp derived/curves_test.cpp
   derived/running_test.cpp table/piece_index_test.cpp
   LINK signet::core_input signet::platform signet_made_pictures ZLIB::ZLIB)
-signet_add_tests(resampling SOURCES resampling/resampling_test.cpp LINK signet::core_input)
+signet_add_tests(resampling SOURCES resampling/resampling_test.cpp resampling/sensor_rhythm_test.cpp
+  LINK signet::core_input)
 signet_add_tests(log_files SOURCES log_order_test.cpp LINK signet::core_input)
 signet_add_tests(independent_rows SOURCES independent_rows_test.cpp LINK signet::core_input signet::job ZLIB::ZLIB)
 signet_add_tests(periods SOURCES periods/labelling_test.cpp periods/marked_samples_test.cpp
