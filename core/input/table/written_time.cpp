@@ -268,6 +268,13 @@ bool read_time(TimeTokens tokens, DateOrder order, WrittenTime& time) {
   return date.empty() ? late_year == nullptr : read_date(date, order, late_year, time);
 }
 
+/// -1 unless both characters are digits.
+inline int two_digits(std::string_view text, std::size_t at) {
+  const auto tens = static_cast<unsigned>(text[at] - '0');
+  const auto ones = static_cast<unsigned>(text[at + 1] - '0');
+  return std::max(tens, ones) <= 9 ? static_cast<int>(10 * tens + ones) : -1;
+}
+
 /// 2024-05-31T12:00:00 or 2024-05-31 12:00:00, with an optional fraction and Z. Most logs have this
 /// form, whose parts stand at fixed places, so that they need no tokens.
 std::optional<WrittenTime> read_iso(std::string_view text) {
@@ -275,24 +282,21 @@ std::optional<WrittenTime> read_iso(std::string_view text) {
   if (text.size() < length || text[4] != '-' || text[7] != '-' ||
       (text[10] != 'T' && text[10] != ' ') || text[13] != ':' || text[16] != ':')
     return std::nullopt;
-  unsigned largest = 0;  // other characters count as large digits
-  const auto digit = [&](char c) {
-    largest = std::max(largest, static_cast<unsigned>(c - '0'));
-    return c - '0';
-  };
-  const auto two = [&](std::size_t at) { return 10 * digit(text[at]) + digit(text[at + 1]); };
-  const int year = 100 * two(0) + two(2), month = two(5), day = two(8);
-  const int hour = two(11), minute = two(14), second = two(17);
+  const int century = two_digits(text, 0), year = two_digits(text, 2);
+  const int month = two_digits(text, 5), day = two_digits(text, 8), hour = two_digits(text, 11);
+  const int minute = two_digits(text, 14), second = two_digits(text, 17);
+  if (std::min({century, year, month, day, hour, minute, second}) < 0) return std::nullopt;
   WrittenTime time{.has_offset = text.ends_with('Z')};
   std::string_view fraction = text.substr(length);
   if (time.has_offset && !fraction.empty()) fraction.remove_suffix(1);
   if (fraction.size() > 1 && fraction[0] == '.') {
     fraction.remove_prefix(1);
-    std::ranges::for_each(fraction, digit);
+    if (std::ranges::any_of(fraction, [](char c) { return c < '0' || c > '9'; }))
+      return std::nullopt;
   } else if (!fraction.empty()) {
     return std::nullopt;
   }
-  if (largest > 9 || !set_date(year, month, day, time) || !set_clock(hour, minute, second, time))
+  if (!set_date(100 * century + year, month, day, time) || !set_clock(hour, minute, second, time))
     return std::nullopt;
   time.clock_ms += fraction_ms(fraction);
   return time;
@@ -388,6 +392,7 @@ std::string iso_text(const WrittenTime& time) {
   const WrittenTime shown = time_after(time, 0);  // 24:00 is the next day
   const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(shown.day))};
   std::string text;
+  text.reserve(sizeof "2024-05-31T12:00:00.000+02:00");
   if (shown.has_date) {
     append_padded(text, 0, int{date.year()}, 4);
     append_padded(text, '-', static_cast<int>(unsigned{date.month()}));
@@ -398,7 +403,7 @@ std::string iso_text(const WrittenTime& time) {
   append_padded(text, ':', shown.clock_ms % kMinute / kSecond);
   if (shown.clock_ms % kSecond != 0) append_padded(text, '.', shown.clock_ms % kSecond, 3);
   if (!shown.has_offset) return text;
-  if (shown.offset_ms == 0) return text + "Z";
+  if (shown.offset_ms == 0) return std::move(text) + "Z";
   append_hours_and_minutes(text, shown.offset_ms < 0 ? '-' : '+', std::abs(shown.offset_ms));
   return text;
 }
