@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <vector>
 
-// Votes with a carry as docs/voting.md defines them, in floats. This file includes nothing of
-// Signet, so that it cannot share a wrong formula with it.
+// Votes with a carry in floats, after docs/voting.md and the constants of the headers that it
+// names. This file includes nothing of Signet, so that it cannot share a wrong formula with it.
 namespace signet::test::plain {
 
 inline constexpr std::size_t kGroup = 64, kSearchRounds = 6;

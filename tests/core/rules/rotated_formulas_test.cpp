@@ -1,4 +1,5 @@
-// The formulas of rotated votes in docs/voting.md, written out in double precision.
+// The formulas of rotated votes in docs/voting.md and core/optim/controllers/rotated_rate.hpp,
+// written out in double precision.
 #include <cmath>
 
 #include "core/base/digest.hpp"
