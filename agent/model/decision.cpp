@@ -69,6 +69,7 @@ Decision decide(const Evidence& evidence) {
   if (evidence.needs_data) return Decision::Wait;
   if (!evidence.has_rival) return follow_others(evidence.review);
   if (!evidence.is_compared()) {
+    // A model of what is left of the log must not replace one that still works.
     const bool has_shrunk =
         evidence.samples && 2 * *evidence.samples < evidence.old_samples.value_or(0);
     return has_shrunk && !evidence.old_is_useless ? Decision::DeclineFewSamples

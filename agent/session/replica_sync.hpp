@@ -1,5 +1,6 @@
 // A replica is *in step* if it has the parameters of the coordinator's open round. After a gap, the
-// agent *catches up* with the missed updates or a snapshot. docs/architecture.md has the states.
+// agent *catches up* with the missed updates or a snapshot.
+// tests/agent/session/sync_states_test.cpp has the effect of each message in each state.
 #pragma once
 
 #include <cstddef>
@@ -16,11 +17,14 @@
 namespace signet {
 
 enum class SyncState {
-  NoReplica,
+  NoReplica,  ///< until the welcome to a run that has begun
   InStep,
-  Behind,          ///< a round has closed, and nothing has been requested
+  /// A round has closed. Its update is requested once the agent has joined and computes nothing.
+  Behind,
   FetchesUpdates,  ///< the coordinator may answer with a snapshot instead
-  Wrong,           ///< only a snapshot helps, which has not been requested
+  /// It has another digest, is ahead of the coordinator, or lacks the starting model. Only a
+  /// snapshot helps, which has not been requested.
+  Wrong,
   FetchesSnapshot,
 };
 

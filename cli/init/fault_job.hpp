@@ -30,8 +30,9 @@ Result<std::string> most_frequent_class(std::span<const std::string> paths, cons
                                         const DataFiles& files);
 
 /// A warning if a plain classifier would learn a fault together with the level of the few boards
-/// that have it; otherwise "". `classes` has an entry for each of `paths`. docs/rules.md has the
-/// conditions. Fails like load_dataset().
+/// that have it; otherwise "". One class must be on every board and have most samples, another on
+/// fewer than half of the boards, and the levels must be over two deviations apart in some input.
+/// `classes` has an entry for each of `paths`. Fails like load_dataset().
 Result<std::string> doubt_of_levels(std::span<const std::string> paths,
                                     std::span<const ClassSamples> classes, const Job& job,
                                     const DataFiles& files);

@@ -68,7 +68,8 @@ class Member : public Voter {
   Rival rival;
   std::optional<Instant> last_check;  ///< time of the last check whether it is still connected
 
-  /// A round has waited for it after a return, and none of its votes has counted since.
+  /// A round has waited for it after a return, and none of its votes has counted since. It gets no
+  /// second wait, so that a board that keeps crashing cannot set the pace.
   bool has_used_return = false;
   /// It is far, and the run has waited for it since it was last ready.
   bool was_expected = false;

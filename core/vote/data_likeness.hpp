@@ -26,9 +26,8 @@ namespace signet {
 class DataLikeness {
  public:
   static constexpr std::size_t kWindow = 50;  // rounds
-  /// Data count as unequal if the ratio is at least this in two successive windows. Measured
-  /// (docs/voting.md): below 2 with equal data; at least 9 with Dirichlet(0.1) shares or one
-  /// class per agent.
+  /// Data count as unequal if the ratio is at least this in two successive windows. Measured:
+  /// below 2 with equal data; at least 9 with Dirichlet(0.1) shares or one class per agent.
   static constexpr double kUnequal = 6;
   /// Data count as unequal only if the standard deviation of the voters' mean losses is at least
   /// this part of the initial loss. Measured: up to 0.04 with sensors that

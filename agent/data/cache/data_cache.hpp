@@ -14,7 +14,8 @@ namespace signet {
 
 /// What a board keeps of large data between runs: the features of each sound, the parsed rows of
 /// each file of a log with windows, and the statistics of long windows. These are found by the
-/// values of their rows, so that neither other files nor outliers can make them wrong.
+/// values of their rows, so that neither other files nor outliers can make them wrong. Dropping
+/// the oldest rows of a series usually moves its windows, which are then computed again.
 class DataCache final : public ReadingCache {
  public:
   struct Settings {

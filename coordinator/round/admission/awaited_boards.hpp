@@ -34,7 +34,7 @@ inline constexpr const char* kUnreadableHello = "its messages cannot be read";
 /// When serving, absent and blocked boards are awaited until end_wait(); otherwise absent ones for
 /// round.silence_s. Once enough other boards are ready, a board gets round.deadline_max_s to read
 /// its data. One of the job's boards whose data file is missing counts as absent, because its disk
-/// may mount late.
+/// may mount late. A first run does not wait for a missing file, whose path is probably wrong.
 class AwaitedBoards {
  public:
   AwaitedBoards(BoardWait wait, const RoundSpec& round, Instant now);
