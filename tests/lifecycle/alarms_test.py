@@ -322,7 +322,7 @@ class Groups(AlarmCase):
 class Exceptions(AlarmCase):
     def test_a_run_that_fails_before_its_first_round_still_brings_the_alarms(self) -> None:
         self.begin()
-        write(self.fleet.path("job.toml"), "round.wait_s = 1\n" + content(self.fleet.path("job.toml")).decode())
+        write(self.fleet.path("job.toml"), "round.wait_s = 6\n" + content(self.fleet.path("job.toml")).decode())
         self.night()
         self.fleet.switch_off("east")
         self.west.day("clog")

@@ -530,7 +530,7 @@ test("the page says what the commands say of a finished, a rotated and a withhel
   try {
     execFileSync("python3", [fileURLToPath(new URL("../../examples/pumps/make_data.py", import.meta.url))], { cwd: fleet.folder });
     const job = await fleet.signet("init", "logs", "--boards", "--faults", "--name", "pumps-of-the-plant");
-    fleet.write("job.toml", `round.wait_s = 2\n${job}`);
+    fleet.write("job.toml", `round.wait_s = 6\n${job}`);
     fleet.write("rotated.toml", `vote.feedback = "rotated"\n${fleet.log("job.toml")}`);
     await fleet.startCoordinator(["serve"]);
     const agents = names.map((name) => {
@@ -719,7 +719,7 @@ test("the first screen of thirty boards has the health, one remedy, and the boar
       return fleet.startService(name);
     });
     const job = await fleet.signet("init", `${names[0]}.csv`, "--label", "state", "--name", "rooms", "--agents", "30");
-    fleet.write("job.toml", `round.wait_s = 2\n${job}`);
+    fleet.write("job.toml", `round.wait_s = 6\n${job}`);
     const pages = { phone: await open(fleet.address, { ...phone, viewport: { width: 390, height: 740 } }), laptop: await open(fleet.address, { viewport: { width: 1280, height: 860 } }) };
     await shows(pages, "thirty-idle", "#connected", /^30 of 30 boards connected/);
     await fleet.signet("start", "job.toml", "--wait", "--rounds", "100");

@@ -110,7 +110,8 @@ class Retraining(unittest.TestCase):
             prepare(fleet, "ash", "elm")
             fleet.train(1)
             fleet.agents["elm"].stop()
-            fleet.write_job(3, 400, "evaluate.holdout = 0.1", "round.wait_s = 1", "seed = 2", agents=1)
+            # The wait for elm must run out, but not before ash's trainer has started.
+            fleet.write_job(3, 400, "evaluate.holdout = 0.1", "round.wait_s = 10", "seed = 2", agents=1)
             night(fleet)
             restart(fleet, "elm")
             self.assertEqual(answers(fleet, 2, "ash", "elm"), [("current", "2", ""), ("current", "2", "not_compared")])
