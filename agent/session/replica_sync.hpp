@@ -1,6 +1,5 @@
 // A replica is *in step* if it has the parameters of the coordinator's open round. After a gap, the
-// agent *catches up* with the missed updates or a snapshot.
-// tests/agent/session/sync_states_test.cpp has the effect of each message in each state.
+// agent *catches up* with the missed updates or a snapshot. docs/architecture.md has the states.
 #pragma once
 
 #include <cstddef>
@@ -17,14 +16,11 @@
 namespace signet {
 
 enum class SyncState {
-  NoReplica,  ///< until the welcome to a run that has begun
+  NoReplica,
   InStep,
-  /// A round has closed. Its update is requested once the agent has joined and computes nothing.
-  Behind,
+  Behind,          ///< a round has closed, and nothing has been requested
   FetchesUpdates,  ///< the coordinator may answer with a snapshot instead
-  /// It has another digest, is ahead of the coordinator, or lacks the starting model. Only a
-  /// snapshot helps, which has not been requested.
-  Wrong,
+  Wrong,           ///< only a snapshot helps, which has not been requested
   FetchesSnapshot,
 };
 

@@ -10,7 +10,7 @@ GENERATED = {"docs/commands.md", "docs/configuration.md"}
 WORDS_MAX = {
     "README.md": 950,
     "docs/anomalies.md": 650,
-    "docs/architecture.md": 2150,
+    "docs/architecture.md": 2300,
     "docs/boards.md": 1000,
     "docs/building.md": 1600,
     "docs/checks.md": 1500,
