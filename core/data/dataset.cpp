@@ -110,8 +110,7 @@ void erase_packed(List& list, const std::vector<bool>& is_left_out) {
 std::vector<float> means_for_gaps(const FeatureRows& rows, std::size_t width) {
   bool gaps = false;
   const Status read = rows.for_each_float([&](std::span<const float> values) {
-    // Counting is vectorised, and twice as fast as any_of().
-    gaps = gaps || std::ranges::count_if(values, [](float value) { return std::isnan(value); }) > 0;
+    gaps = gaps || std::ranges::any_of(values, [](float value) { return std::isnan(value); });
   });
   if (!read || !gaps) return {};
   ColumnMoments columns(width);

@@ -12,7 +12,7 @@
 
 namespace signet {
 
-/// How recordings become samples (data.sound). docs/voting.md defines the features.
+/// How recordings become samples (data.sound). core/sound/log_mel.hpp defines the features.
 struct SoundSpec {
   double seconds = 1;           ///< length of a clip
   double step_s = 0;            ///< between the starts of successive clips; 0: `seconds`

@@ -392,7 +392,6 @@ std::string iso_text(const WrittenTime& time) {
   const WrittenTime shown = time_after(time, 0);  // 24:00 is the next day
   const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(shown.day))};
   std::string text;
-  text.reserve(sizeof "2024-05-31T12:00:00.000+02:00");
   if (shown.has_date) {
     append_padded(text, 0, int{date.year()}, 4);
     append_padded(text, '-', static_cast<int>(unsigned{date.month()}));
