@@ -32,7 +32,7 @@ if(NOT CMAKE_CROSSCOMPILING)
     suites_test.sh)
   if(SIGNET_GIT)
     signet_add_script("tidy: lint checks all new and changed files, and remembers only those that passed"
-      lint_test.sh SLOW)
+      lint_test.sh SLOW REAL_TIME)
     if(CMAKE_LIBRARY_ARCHITECTURE STREQUAL "x86_64-linux-gnu")
       signet_add_script("tidy: check32 finds a narrowing in changed files, and 32-bit builds have 64-bit file offsets"
         check32_test.sh)
@@ -42,6 +42,6 @@ if(NOT CMAKE_CROSSCOMPILING)
     signet_add_script("tidy: a release has the files of all architectures with checksums, the version of its tag, and small agents"
       release_test.sh)
     signet_add_script("tidy: each group of CI is a job, and fails unless all its steps pass"
-      ci_test.sh SLOW)
+      ci_test.sh SLOW REAL_TIME)
   endif()
 endif()

@@ -16,7 +16,13 @@ git -C "$folder" commit -q --allow-empty -m second
 cat >"$folder/dev" <<'DEV'
 #!/usr/bin/env bash
 echo "$*" >>"$(dirname "$0")/asked"
-if [[ -n ${FAKE_SCRIPT:-} && $1 == lint ]]; then kill "$FAKE_SCRIPT" && sleep 600; fi
+if [[ -n ${FAKE_ENDLESS:-} && $1 =~ ^(lint|test)$ ]]; then
+  # Neither bash nor timeout passes a signal on to a child that it is just starting, so both must be past that.
+  sleep 120 &
+  until grep -q '^State:.S' "/proc/$PPID/status"; do :; done
+  : >"$(dirname "$0")/$1 is running"
+  wait
+fi
 case "$*" in
   "${FAKE_FAILING:-none}"*) exit 1 ;;
   "test --complete")
@@ -114,9 +120,13 @@ has 'failed: instructions on arm64 (not started'
 has '== kills: ok'
 ends_with '12 passed, 0 failed, 1 skipped'
 
-# Stopping the script also stops the steps in the background, which would keep the pipe open for ten minutes.
-# shellcheck disable=SC2016
-bash -c 'FAKE_SCRIPT=$$ exec "$0"' "$folder/.ci/run" 3>&1 | cat >/dev/null && fail 'the script was not stopped'
+# Stopping the script also stops its steps, in the background too. One that is left keeps the pipe open.
+output=''
+{
+  FAKE_ENDLESS=1 "$folder/.ci/run" 3>&1 &
+  until [[ -e "$folder/lint is running" && -e "$folder/test is running" ]]; do sleep 0.05; done
+  kill "$!"
+} | timeout 60 cat >/dev/null || fail 'a step outlived the script'
 
 run 2 asan tsan
 run 2 --minutes soon
