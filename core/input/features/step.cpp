@@ -57,9 +57,9 @@ void append_floats(const FeatureView& features, std::vector<float>& values) {
   std::visit([&](auto more) { values.insert(values.end(), more.begin(), more.end()); }, features);
 }
 
-std::string disorder_text(std::size_t rows, const std::string& effect) {
-  return "the time goes backwards at " + counted(rows, "row") + ", " + effect +
-         "; put the rows in order, or set data.group or data.time_column";
+std::string Disorder::warning(const std::string& effect) const {
+  return "the time goes backwards at " + counted(rows, "row") + ", first at " + place_text(first) +
+         ", " + effect + "; put the rows in order, or set data.group or data.time_column";
 }
 
 std::vector<std::size_t> row_shape(const DataSpec& spec) {

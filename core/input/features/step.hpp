@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <span>
 #include <string>
@@ -67,8 +68,16 @@ inline bool has_newest_row_first(std::size_t forwards, std::size_t backwards) {
   return backwards > 4 * forwards;
 }
 
-/// The warning about `rows` whose time goes backwards.
-std::string disorder_text(std::size_t rows, const std::string& effect);
+/// Rows that are out of order.
+struct Disorder {
+  std::size_t rows = 0;
+  FilePlace first;
+
+  void add(const Reading& reading, const std::string& file, std::uint64_t line) {
+    if (rows++ == 0) first = reading.origin_of({file, line});
+  }
+  std::string warning(const std::string& effect) const;
+};
 
 /// Shape of one row: spec.input without the rows of a window. Empty if that is empty, or
 /// the number of derived inputs.

@@ -1,6 +1,5 @@
 // Warns of dated rows whose time goes backwards, as in overlapping copies of a circular table.
 // Windows have that warning in their own step.
-#include <cstddef>
 #include <map>
 #include <memory>
 #include <string>
@@ -15,32 +14,41 @@ class TimeOrderStep final : public RowFilter {
  public:
   using RowFilter::RowFilter;
 
+  Status begin(const RowLayout& layout) override {
+    file_ = layout.file;
+    return RowFilter::begin(layout);
+  }
+
   Status add(InputRow& row) override {
     if (!row.time || !row.time->has_date) return RowFilter::add(row);
     auto last = last_.find(row.group);
     if (last == last_.end()) last = last_.emplace(row.group, *row.time).first;
     const auto passed_ms = time_between(std::exchange(last->second, *row.time), *row.time);
-    forwards_ += passed_ms > 0 ? 1 : 0;
-    backwards_ += passed_ms ? 0 : 1;
+    if (passed_ms > 0) forwards_.add(reading(), file_, row.line);
+    if (!passed_ms) backwards_.add(reading(), file_, row.line);
     return RowFilter::add(row);
   }
 
   Status end() override {
-    misplaced_ += has_newest_row_first(forwards_, backwards_) ? forwards_ : backwards_;
-    forwards_ = backwards_ = 0;
+    const Disorder& found =
+        has_newest_row_first(forwards_.rows, backwards_.rows) ? forwards_ : backwards_;
+    if (misplaced_.rows == 0) misplaced_.first = found.first;
+    misplaced_.rows += found.rows;
+    forwards_ = backwards_ = {};
     last_.clear();
     return RowFilter::end();
   }
 
   Status finish() override {
-    if (misplaced_ > 0) reading().remark(disorder_text(misplaced_, "so rows may count twice"));
+    if (misplaced_.rows > 0) reading().remark(misplaced_.warning("so rows may count twice"));
     return RowFilter::finish();
   }
 
  private:
   std::map<std::string, WrittenTime, std::less<>> last_;  // by group
-  std::size_t forwards_ = 0, backwards_ = 0;              // in this file
-  std::size_t misplaced_ = 0;
+  std::string file_;
+  Disorder forwards_, backwards_;  // in this file
+  Disorder misplaced_;
 };
 
 }  // namespace

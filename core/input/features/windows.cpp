@@ -90,12 +90,11 @@ class WindowStep final : public RowFilter {
     const std::string length = std::to_string(needed_);
     const std::string gap =
         gap_s_ < kNoGap ? " of more than " + value_text(double{gap_s_}) + " s" : "";
-    const std::string disorder =
-        disorder_text(backwards_, "and a new series begins at each such row");
+    const std::string disorder = backwards_.warning("and a new series begins at each such row");
     // A model's window is fixed.
     const std::string more_rows =
         gap.empty() ? "give more rows" : "give more rows without a gap" + gap;
-    const std::string remedy = 2 * backwards_ > count_      ? disorder
+    const std::string remedy = 2 * backwards_.rows > count_ ? disorder
                                : !reading().options.answers ? more_rows
                                : gap.empty() ? "collect more data, or lower data.window.rows"
                                              : "a series ends at a gap" + gap +
@@ -106,7 +105,7 @@ class WindowStep final : public RowFilter {
       return error_in({file_}, ErrorKind::Missing, "a sample needs " + length + " consecutive rows",
                       "the longest series has only " + counted(longest_, "row") + "; " + remedy,
                       Cause::NoSamples);
-    if (backwards_ > 0) reading().found.notes.remarks.push_back(disorder);
+    if (backwards_.rows > 0) reading().found.notes.remarks.push_back(disorder);
     if (unused_ > rows_ / 20)
       reading().found.notes.remarks.push_back(
           std::to_string(unused_) + " of " + std::to_string(rows_) +
@@ -152,7 +151,7 @@ class WindowStep final : public RowFilter {
     const auto before = std::exchange(group.last, row.time);
     if (!before) return INFINITY;  // Earlier rows were written before the clock was set.
     const auto passed_ms = time_between(*before, *row.time);
-    backwards_ += passed_ms || joins ? 0 : 1;
+    if (!passed_ms && !joins) backwards_.add(reading(), file_, row.line);
     return passed_ms ? static_cast<float>(*passed_ms) / 1000 : INFINITY;
   }
 
@@ -219,7 +218,8 @@ class WindowStep final : public RowFilter {
   bool estimates_ = false, holds_ = false;
   // Of all files:
   std::uint32_t numbered_ = 0;
-  std::size_t rows_ = 0, count_ = 0, longest_ = 0, unused_ = 0, backwards_ = 0;
+  std::size_t rows_ = 0, count_ = 0, longest_ = 0, unused_ = 0;
+  Disorder backwards_;
 };
 
 }  // namespace

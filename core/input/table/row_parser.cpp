@@ -243,7 +243,7 @@ bool RowParser::take_number(double number, float& value) const {
 
 Status RowParser::parse_time_of(const CsvRecord& record, InputRow& row) {
   const auto time = time_in(record.fields, columns_.times, reading_.spec.series.dates);
-  timeless_ += time ? 0 : 1;
+  if (!time && timeless_++ == 0) first_timeless_ = reading_.origin_of(place(record));
   if (!time || (time->against_order && !columns_.needs_times)) return {};
   row.time_text = record.fields[columns_.times[0]];
   if (time->against_order) return with_place(place(record), date_against_order(row.time_text));
@@ -415,10 +415,10 @@ Status RowParser::idle() {
 
 Status RowParser::end() {
   if (timeless_ > 0)
-    reading_.remark({start_.file}, std::to_string(timeless_) + " of " + std::to_string(rows_) +
-                                       " rows have no valid time in " +
-                                       column_text(columns_.times[0]) +
-                                       "; set data.time_column to the time column");
+    reading_.remark(std::to_string(timeless_) + " of " + std::to_string(rows_) +
+                    " rows have no valid time in " + column_text(columns_.times[0]) +
+                    ", first at " + place_text(first_timeless_) +
+                    "; correct them, or set data.time_column if another column has the times");
   return check_numbers();
 }
 

@@ -83,6 +83,7 @@ class RowParser {
   std::map<std::string, std::pair<Error, std::size_t>> invalid_words_;
   Status encoding_;  // fails once such a word has recurred
   std::uint64_t rows_ = 0, strays_ = 0, timeless_ = 0;
+  FilePlace first_timeless_;
   std::size_t first_stray_ = 0;
   bool below_header_ = true;
 };

@@ -117,11 +117,30 @@ TEST_CASE("windows follow the times of the rows, and unused rows are reported", 
   const auto unset =
       read(table(2), "ts,x\n5,9\n1700000000,1\n1700000010,2\n1700000020,3\n1700009000,4\n");
   CHECK(values(unset) == Floats{1, 2, 2, 3});
-  CHECK(reports(unset, "1 of 5 rows have no valid time"));
+  CHECK(reports(unset, "1 of 5 rows have no valid time in column 1 ('ts'), first at t.csv:2"));
   CHECK(reports(unset, "2 of 5 rows are not used"));
   CHECK(reports(unset, "data.gap_s"));
   CHECK(reports(read(table(2), "ts,x\n1700000050,1\n1700000060,2\n1700000000,3\n1700000010,4\n"),
-                "goes backwards at 1 row,"));
+                "goes backwards at 1 row, first at t.csv:4,"));
+}
+
+TEST_CASE("warnings about times name the first such line", "[input]") {
+  const auto log = [](std::string_view minutes) {
+    std::string text = "time,x\n";
+    for (const char minute : minutes) text += std::string("2026-03-01 10:0") + minute + ",1\n";
+    return text;
+  };
+  CHECK(reports(read(table(2), log("0123#5678#9")),
+                "2 of 11 rows have no valid time in column 1 ('time'), first at t.csv:6; correct "
+                "them, or set data.time_column if another column has the times"));
+  DataSpec single_rows = table();
+  single_rows.series.time_columns = {"time"};
+  for (const DataSpec& spec : {single_rows, table(2)}) {
+    const TextDisk disk{{"d/a.csv", log("0123")}, {"d/b.csv", log("45656767")}};
+    CHECK(reports(read_all(spec, disk), "goes backwards at 2 rows, first at d/b.csv:5,"));
+  }
+  // With the newest row first, the misplaced row is the one whose time rises.
+  CHECK(reports(read(single_rows, log("987654532")), "goes backwards at 1 row, first at t.csv:8,"));
 }
 
 TEST_CASE("a date that contradicts data.dates is an error", "[input]") {

@@ -159,8 +159,9 @@ TEST_CASE("a job of single rows warns if the time of a group goes backwards", "[
   DataSpec spec = spec_with_periods();
   spec.feature_columns = {"a", "b"};
   CHECK(loaded(text, "", spec).notes().remarks ==
-        std::vector<std::string>{"the time goes backwards at 1 row, so rows may count twice; put "
-                                 "the rows in order, or set data.group or data.time_column"});
+        std::vector<std::string>{
+            "the time goes backwards at 1 row, first at log.csv:102, so rows may count twice; put "
+            "the rows in order, or set data.group or data.time_column"});
   spec.series.group_column = "pump";
   CHECK(loaded(text, "", spec).notes().remarks.empty());
 }
