@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The end of ./dev test, with a real ctest and tests that only print why they are skipped.
+# The end of ./dev test, with a real ctest and tests that only pass, fail, or print why they are skipped.
 set -euo pipefail
 
 tree=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd -P)
@@ -13,13 +13,14 @@ source "$tree/tools/dev/build.sh"
 source "$tree/tools/dev/test.sh"
 
 mkdir "$root/tests"
+ln -s "$tree/tools" "$root/tools"
 cp "$tree/tests/expected_skips.txt" "$root/tests"
 cat >"$root/CMakePresets.json" <<'JSON'
 {"version": 6, "configurePresets": [{"name": "dev", "generator": "Ninja", "binaryDir": "build/dev"}],
  "testPresets": [{"name": "dev", "configurePreset": "dev"}]}
 JSON
 cat >"$root/CMakeLists.txt" <<'CMAKE'
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(skips NONE)
 enable_testing()
 add_test(NAME passes COMMAND true)
@@ -31,6 +32,8 @@ add_skip("machine (x, y)" "warning:\\n  skipped: mounting a small\\n  disk needs
 add_skip(package "skipped: No module named torch\\n")
 add_skip(both "skipped: only root can do it\\nskipped: there is no MQTT broker\\n")
 add_skip(silent "")
+add_test(NAME boasts COMMAND sh -c "echo '100% tests passed out of 9'; exit 1")
+add_test(NAME unbuilt COMMAND no_such_program)
 CMAKE
 run_in_root cmake --preset dev >/dev/null
 
@@ -41,7 +44,11 @@ expect() { # CODE LAST_LINE UNEXPECTED_SKIPS CTEST_ARGUMENT...
     fail "expected $*, but the exit code is $code after:"$'\n'"$output"
 }
 
-expect 0 '1 passed, 0 failed, 4 skipped' 0
+expect 0 '1 passed, 0 failed' 0 -R passes
+expect 0 '1 passed, 0 failed, 4 skipped' 0 -E 'boasts|unbuilt'
+expect 1 '1 passed, 2 failed, 4 skipped' 0
+expect 1 '0 passed, 0 failed, 1 skipped' 0 -R machine
+expect 1 '0 passed, 0 failed' 0 -R nothing
 complete=yes
 expect 0 '1 passed, 0 failed, 1 skipped' 0 -R 'passes|machine'
 for name in package both silent; do

@@ -139,31 +139,6 @@ run_onnx() {
   /usr/bin/python3 "$root/tests/core/onnx/readers_test.py" "$root/build/dev/tests/core/onnx/test_onnx"
 }
 
-# Prints the skipped tests whose output has no reason after "skipped: ", or one that is not expected. Catch2 wraps lines.
-unexpected_skips() { # EXPECTED_REASONS LOG OUTPUT_OF_TESTS
-  awk '
-    function judge(   count, parts, i, reason, known) {
-      if (!(name in skipped)) return
-      gsub(/[ \t]+/, " ", output)
-      count = split(output, parts, "skipped: ")
-      for (i = 2; i <= count; ++i) {
-        known = 0
-        for (reason in expected) if (index(parts[i], reason) == 1) known = 1
-        if (!known) { skipped[name] = " (" substr(parts[i], 1, 70) ")"; return }
-      }
-      if (count > 1) delete skipped[name]
-    }
-    FILENAME == ARGV[1] { if (/^[^#]/) expected[$0] = 1; next }
-    FILENAME == ARGV[2] {
-      if (sub(/^[ \t]*[0-9]+ - /, "") && sub(/ \(Skipped\)$/, "")) skipped[$0] = ""
-      next }
-    sub(/^[0-9]+\/[0-9]+ Test: /, "") { name = $0; next }
-    /^Output:$/ { output = ""; next }
-    /^<end of output>$/ { judge(); next }
-    name in skipped { output = output " " $0 }
-    END { for (name in skipped) print "unexpected skip: " name skipped[name] }' "$@"
-}
-
 # Sanitizers write their reports into this folder, because a test that kills or restarts a program may not notice its
 # end. The programs may run as another user.
 collect_reports_in() { # FOLDER
@@ -185,25 +160,19 @@ check_reports_in() { # FOLDER
 # Runs the tests of a built preset; the last line printed counts them. If the caller has set `complete`, an unexpected
 # skip is a failure. `left_out` is printed before the count.
 run_ctest() { # PRESET [CTEST ARGUMENT...]
-  local preset=$1 started skips reports='' code=0 log=$root/build/$1.ctest.log
+  local preset=$1 started reports='' code=0 log=$root/build/$1.ctest.log results=$root/build/$1.junit.xml
   shift
+  rm -f "$results"
   started=$(now_ms)
   say "testing $preset"
   if [[ $preset =~ ^(asan|tsan)$ ]]; then reports=$(mktemp -d) && collect_reports_in "$reports"; fi
-  (cd "$root" && ctest --preset "$preset" --output-on-failure --no-label-summary -j 4 "$@") 2>&1 |
+  (cd "$root" && ctest --preset "$preset" --output-on-failure --no-label-summary --output-junit "$results" -j 4 "$@") 2>&1 |
     tee "$log" | show_only_failures || code=${PIPESTATUS[0]}
   say "tested in $(seconds_since "$started"); every test is in ${log#"$root"/}"
   if [[ -n $reports ]]; then check_reports_in "$reports" || code=1; fi
   if [[ -n ${left_out:-} ]]; then say "$left_out"; fi
-  if [[ -n ${complete:-} ]]; then
-    skips=$(unexpected_skips "$root/tests/expected_skips.txt" "$log" "$root/build/$preset/Testing/Temporary/LastTest.log")
-    if [[ -n $skips ]]; then
-      say "$skips"
-      say "add a missing package to tools/dev/packages.sh, or a limit of this machine to tests/expected_skips.txt"
-      code=1
-    fi
-  fi
-  count_tests "$log" "$code"
+  /usr/bin/python3 "$root/tools/dev/results.py" "$results" ${complete:+--expected-skips "$root/tests/expected_skips.txt"} &&
+    ((code == 0))
 }
 
 # A passing test is a line in the log and a dot here.
@@ -214,26 +183,4 @@ show_only_failures() {
     /^ *Start +[0-9]+: / || /^Test project / || /^Preset / { next }
     dots % 100 { print ""; dots = 0 }
     { print; fflush() }'
-}
-
-# ctest ends with "99% tests passed, 1 tests failed out of 200" and, below it, the names of tests
-# that did not run, those skipped with "(Skipped)"; the line above counts these among the 200, not
-# among the failed. A test may print such lines as well: the last ones count.
-summary_of() { # LOG -> TOTAL FAILED SKIPPED
-  awk '
-    /^[0-9]+% tests passed, [0-9]+ tests? failed out of [0-9]+$/ {
-      failed = $4; total = $NF; skipped = 0 }
-    /^[ \t]*[0-9]+ - .* \(Skipped\)$/ { ++skipped }
-    END { print total + 0, failed + 0, skipped + 0 }' "$1"
-}
-
-count_tests() { # LOG CODE
-  local total failed skipped line
-  read -r total failed skipped < <(summary_of "$1")
-  line="$((total - failed - skipped)) passed, $failed failed"
-  if ((skipped > 0)); then line+=", $skipped skipped"; fi
-  if ((total == skipped)); then warn "no test ran"; fi
-  say "$line"
-  # ctest may fail for another reason as well: then its exit code counts.
-  ((total > skipped && failed == 0 && $2 == 0))
 }
