@@ -2,7 +2,7 @@
 # The checks of ./dev lint, with the real clang-tidy and mypy, on a small repository with deliberate findings.
 set -euo pipefail
 
-for tool in clang-tidy /usr/bin/mypy; do
+for tool in clang-tidy-22 /usr/bin/mypy; do
   command -v "$tool" >/dev/null || {
     echo "skipped: $tool is not installed"
     exit 4
@@ -32,7 +32,7 @@ cd "$folder/first"
 cp "$tree"/{.clang-tidy,mypy.ini} .
 echo /build/ >.gitignore
 cat >CMakeLists.txt <<'CMAKE'
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(small CXX)
 include_directories(${PROJECT_SOURCE_DIR})
 file(GLOB core core/*.cpp)
@@ -87,13 +87,15 @@ has 'on 5 files, 0 of which passed'
 tidy 1 core
 has OldName
 
-# Without a cache, the files of a release have passed, unless they or the checks have changed.
-echo 'int seven() { return 7; }' >>core/clean.cpp
-XDG_CACHE_HOME=$folder/empty tidy 0 --released HEAD
-has 'on 5 files, 4 of which passed'
+# Without a cache, the lines of a release have passed, also if the checks have changed. Its changed lines are checked.
+echo 'int seven() { return 7; }' >>core/moved.cpp
 echo '# changed' >>.clang-tidy
 XDG_CACHE_HOME=$folder/empty tidy 0 --released HEAD
-has 'on 5 files, 0 of which passed'
+has 'on 6 files, 5 of which passed'
+echo 'int NewName() { return 7; }' >>core/moved.cpp
+XDG_CACHE_HOME=$folder/empty tidy 1 --released HEAD
+has 'moved.cpp:4:.*NewName'
+lacks OldName
 git checkout -q .
 
 # No file of a unit that does not compile has passed.
@@ -112,8 +114,8 @@ tidy 0
 echo '# changed' >>.clang-tidy
 mkdir "$folder/bin"
 # shellcheck disable=SC2016  # the text of a script
-printf '#!/bin/sh\n[ "$1" = --version ] || { sleep "${FAKE_S:-0}"; exit "$FAKE_CODE"; }\n' >"$folder/bin/clang-tidy"
-chmod +x "$folder/bin/clang-tidy"
+printf '#!/bin/sh\n[ "$1" = --version ] || { sleep "${FAKE_S:-0}"; exit "$FAKE_CODE"; }\n' >"$folder/bin/clang-tidy-22"
+chmod +x "$folder/bin/clang-tidy-22"
 FAKE_CODE=139 PATH=$folder/bin:$PATH tidy 1
 has 'ended with 139'
 FAKE_CODE=0 FAKE_S=2 PATH=$folder/bin:$PATH tidy 1 --seconds 1

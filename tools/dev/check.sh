@@ -4,8 +4,8 @@
 
 # clang-tidy checks the files that changed since the first revision, mypy those added since the second.
 readonly tidy_since=aed1f7c types_since=dc27f01
-# The last release has passed clang-tidy, so that its files need no cache.
-readonly tidy_passed=32991d30
+# The last release has passed clang-tidy, so that only the lines that changed since then are checked.
+readonly tidy_passed=d7fc86d7
 # This revision has passed the whole ./dev check32, so that --changed starts there.
 readonly check32_passed=32991d30
 
@@ -35,7 +35,7 @@ run_format() {
   mapfile -t files < <(files_named '*.cpp' '*.hpp')
   ((${#files[@]} > 0)) || fail "there are no C++ files to format"
   quietly "$text of ${#files[@]} files" "$root/build/format.log" \
-    run_in_root clang-format --style=file "${mode[@]}" "${files[@]}"
+    run_in_root clang-format-22 --style=file "${mode[@]}" "${files[@]}"
 }
 
 scripts_of_tree() {
@@ -118,7 +118,7 @@ run_lint() {
   return "$code"
 }
 
-# 32-bit boards have sizes of 32 bits, for which the compiler rejects conversions that it accepts here.
+# The compiler for boards lacks a part of C++23, and rejects conversions to sizes of 32 bits that it accepts here.
 run_check32() {
   local since=
   case $#:${1:-} in
@@ -132,7 +132,7 @@ run_check32() {
   fi
   need_git "./dev check32"
   [[ -z $since ]] || need_revision "$since"
-  need_packages build dev bench
+  need_packages build dev bench lint
   build_preset lint signet_schemas_generate
   quietly "checking ${since:+changed }sources for 32-bit boards" "$root/build/check32.log" \
     run_in_root /usr/bin/python3 -B tools/dev/check32.py --build build/lint --jobs "$(jobs_at_once)" ${since:+--since "$since"}

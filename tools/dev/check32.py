@@ -1,4 +1,4 @@
-"""Compiles C++ files for 32 bits, where sizes are narrower. ./dev check32 starts it in the root of the tree.
+"""Compiles C++ files with the compiler for boards, and with sizes of 32 bits. ./dev check32 starts it in the tree's root.
 
 It only reads the code, so -m32 needs no more than an empty header in place of the C library for 32 bits. Most of the
 time goes into headers, so the files of a CMake target are compiled as one.
@@ -14,6 +14,7 @@ from pathlib import Path
 
 from tidy import PATTERNS, Tree, Unit, listed_files, output_of
 
+COMPILER = "g++-12"
 # Tests may convert to sizes of 32 bits, and 32-bit boards have no AVX.
 NOT_FOR_BOARDS = re.compile(r"^(tests|tools)/|avx\d*\.cpp$")
 
@@ -37,16 +38,16 @@ def flags_for_32_bits(build: Path) -> list[str]:
     headers = build / "headers32"
     (headers / "gnu").mkdir(parents=True, exist_ok=True)
     (headers / "gnu/stubs-32.h").touch()
-    triplet, version = (output_of("g++", option).strip() for option in ("-print-multiarch", "-dumpversion"))
+    triplet, version = (output_of(COMPILER, option).strip() for option in ("-print-multiarch", "-dumpversion"))
     folders = headers, f"/usr/include/{triplet}/c++/{version}", f"/usr/include/{triplet}"
     return ["-m32", "-msse2", "-fsyntax-only", "-Werror", "-D_FILE_OFFSET_BITS=64", "-I.",
             *(f"-isystem{folder}" for folder in folders)]
 
 
 def errors_in(sources: list[str], flags: list[str]) -> str:
-    done = subprocess.run(["g++", *flags, "-x", "c++", "-"], input="".join(f'#include "{file}"\n' for file in sources),
+    done = subprocess.run([COMPILER, *flags, "-x", "c++", "-"], input="".join(f'#include "{file}"\n' for file in sources),
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    return f"{done.stdout}g++ ended with {done.returncode} in {' '.join(sources)}\n" if done.returncode != 0 else ""
+    return f"{done.stdout}{COMPILER} ended with {done.returncode} in {' '.join(sources)}\n" if done.returncode != 0 else ""
 
 
 def main() -> int:

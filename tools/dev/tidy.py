@@ -3,7 +3,8 @@
 Most of clang-tidy's time goes into the headers of the standard library. The files of a CMake target are therefore
 checked as one translation unit, and a file that has passed is not checked again until it, the configuration or
 clang-tidy changes. The key of that cache leaves out included headers, so that a change of a central header does not
-repeat the whole check; --fresh does that.
+repeat the whole check; --fresh does that. The lines of a release are not checked again, so that a new check or a newer
+clang-tidy applies to new code only.
 """
 from __future__ import annotations
 
@@ -22,8 +23,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
+CLANG_TIDY = "clang-tidy-22"
 PATTERNS = ("*.cpp", "*.hpp", "*.inc")
 INCLUDE = re.compile(r'^\s*#\s*include\s*["<]([^">]+)[">]', re.M)
+HUNK = re.compile(r"^@@ \S+ \+(\d+)(?:,(\d+))? @@", re.M)
 # The analyzer stops after this number of nodes in a function. Its default, 225000, takes several times as long.
 ANALYZER_BOUND = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000")
 # Headers of libraries such as xxHash are the same for all processors.
@@ -127,10 +130,10 @@ class Tree:
         return sorted(units.values(), key=lambda unit: -len(unit.sources))
 
 
-def files_as_in(revision: str) -> set[str]:
-    """The files that have not changed since a revision; none if the checks have."""
-    changed = set(output_of("git", "diff", "-z", "--name-only", "--no-renames", revision).split("\0"))
-    return set() if ".clang-tidy" in changed else set(listed_files("--cached")) - changed
+def lines_changed(revision: str, file: str) -> list[list[int]]:
+    """The first and the last line of each change. A deletion counts for the lines around it."""
+    hunks = HUNK.findall(output_of("git", "diff", "-U0", "--no-renames", revision, "--", file))
+    return [[max(int(first), 1), int(first) + (1 if count == "0" else int(count or 1) - 1)] for first, count in hunks]
 
 
 class Passes:
@@ -139,12 +142,19 @@ class Passes:
     def __init__(self, released: str | None) -> None:
         self.folder = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "signet/clang-tidy"
         self.folder.mkdir(parents=True, exist_ok=True)
-        version = re.findall(r"version \S+", output_of("clang-tidy", "--version"))
-        self.settings = repr((version, Path(".clang-tidy").read_text(), ANALYZER_BOUND, ARM_FLAGS))
-        self.released = files_as_in(released) if released else set()
+        version = re.findall(r"version \S+", output_of(CLANG_TIDY, "--version"))
+        self.settings = repr((version, Path(".clang-tidy").read_text(), ANALYZER_BOUND, ARM_FLAGS, released))
+        self.released = released
+        self.old_files = set(output_of("git", "ls-tree", "-rz", "--name-only", released).split("\0")) if released else set()
+        self.changed = set(output_of("git", "diff", "-z", "--name-only", "--no-renames", released).split("\0")) if released else set()
 
     def has_passed(self, file: str) -> bool:
-        return file in self.released or self.mark_of(file).exists()
+        return (file in self.old_files and file not in self.changed) or self.mark_of(file).exists()
+
+    def filter_of(self, file: str) -> dict[str, object]:
+        """The lines of a file that need the check, as an entry of clang-tidy's --line-filter."""
+        lines = {"lines": lines_changed(self.released, file)} if self.released and file in self.old_files else {}
+        return {"name": os.path.abspath(file), **lines}
 
     def mark_of(self, file: str) -> Path:
         """A file that exists if the present content of `file` has passed."""
@@ -171,8 +181,8 @@ class Checker:
         if all(file.startswith("tests/") for file in unit.files()):
             left_out.append("-clang-analyzer-*")  # It would spend its time in the macros of Catch2.
             left_out.append("-readability-container-size-empty")  # CHECK(text == "") prints the text if it fails.
-        only_these = json.dumps([{"name": os.path.abspath(file)} for file in unit.files()])
-        return subprocess.run(["clang-tidy", "--quiet", "--config-file=.clang-tidy", f"--line-filter={only_these}",
+        only_these = json.dumps([self.passes.filter_of(file) for file in unit.files()])
+        return subprocess.run([CLANG_TIDY, "--quiet", "--config-file=.clang-tidy", f"--line-filter={only_these}",
                                f"--checks={','.join(left_out)}", str(main.resolve()),
                                "--", *unit.compilation.flags, *ANALYZER_BOUND],
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
