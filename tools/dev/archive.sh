@@ -110,12 +110,8 @@ add_launchers() { # ARCH FOLDER
 
 # qemu-user does not follow the launcher into the loader; ./dev device-test --archive tests that.
 check_archive() { # ARCH FOLDER
-  local name emulator said
-  mapfile -t emulator < <(emulator_of "$1")
-  for name in $package_names; do
-    said=$(LD_BIND_NOW=1 "${emulator[@]}" "$2/lib/loader/$name" --inhibit-cache --library-path "$2/lib" \
-      "$2/libexec/$name" --version 2>&1) || fail "$name of the archive does not start: $said"
-  done
+  local name
+  for name in $package_names; do check_start "$1" "$2/lib" "$2/libexec/$name"; done
   [[ $1 != amd64 ]] || "$2/bin/signet" --version >/dev/null
   if [[ $1 == armv6 && -n $(readelf -W --dyn-syms "$2"/libexec/* | grep -E ' UND (expf?|logf?)@' || true) ]]; then
     fail "the programs for armv6 call the shared libm, which does not use hardware floats"

@@ -88,12 +88,8 @@ package_version() { # ARCH -> 0.5.310, or 0.5.310+20261130192457
 make_packages() { # ARCH VERSION [CPACK ARGUMENT...]
   local build=$root/build/$1 version=$2
   rm -f "$build"/packages/deb/*.deb
-  if [[ $1 == amd64 ]]; then
-    quietly "packing $1" "$root/build/$1.cpack.log" run_in "$build" cpack -R "$version" "${@:3}"
-  else
-    quietly "packing $1" "$root/build/$1.cpack.log" run_in "$build" env \
-      SIGNET_SYSROOT="$root/build/sysroot-$1" DEB_HOST_ARCH="$1" PATH="$root/tools/cross:$PATH" cpack -R "$version" "${@:3}"
-  fi
+  quietly "packing $1" "$root/build/$1.cpack.log" run_in "$build" env \
+    SIGNET_SYSROOT="$root/build/sysroot-$1" DEB_HOST_ARCH="$1" PATH="$root/tools/cross:$PATH" cpack -R "$version" "${@:3}"
   cp "$build"/packages/deb/*.deb "$root/build/packages/$1/"
 }
 
@@ -157,6 +153,19 @@ check_library_calls() { # PROGRAM
   [[ -z $calls ]] || fail "$(basename "$1") passes a shared_ptr to libstdc++; use names_in() to list a folder: $calls"
 }
 
+# Starts a program with the loader and the libraries of one folder. The loader would also find those of this machine,
+# which may be newer than a board's, so its list must have no others.
+check_start() { # ARCH LIBRARIES PROGRAM
+  local loader said start
+  loader=$(readelf -l "$3" | sed -n 's#.*interpreter: .*/\(.*\)\]$#\1#p')
+  mapfile -t start < <(emulator_of "$1")
+  start+=("$2/$loader" --inhibit-cache --library-path "$2")
+  said=$(LD_BIND_NOW=1 "${start[@]}" "$3" --version 2>&1) ||
+    fail "${3##*/} does not start with the libraries of Debian 12: $said"
+  said=$("${start[@]}" --list "$3" | grep -F ' => ' | grep -vF " => $2/" || true)
+  [[ -z $said ]] || fail "${3##*/} needs libraries that Debian 12 may lack: $said"
+}
+
 # Packages with other dependencies could not be installed on all supported releases.
 check_dependencies() { # DEB
   local name relation version most
@@ -190,6 +199,7 @@ check_packages() { # ARCH [NAME]
     check_dependencies "$deb"
     check_contents "$name" "$folder/$name"
     check_library_calls "$folder/$name/usr/bin/$name"
+    check_start "$1" "$(libraries_folder "$1")" "$folder/$name/usr/bin/$name"
     if [[ $name != signet ]]; then check_unit "$folder/$name/usr/lib/systemd/system/$name.service" "$folder"; fi
     debs+=("$deb")
   done
