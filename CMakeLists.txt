@@ -1,8 +1,9 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(signet LANGUAGES C CXX
         DESCRIPTION "Federated training for small computers, one bit at a time")
 
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
+include(SignetCompiler)
 include(SignetVersion)
 signet_find_version(${PROJECT_SOURCE_DIR} SIGNET_VERSION signet_history)
 # A new commit configures again, which compiles core/base/version.cpp and nothing else.

@@ -1,12 +1,6 @@
-# Compiler options of all targets. Only the language standard and the linker are global.
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_EXTENSIONS OFF)
-if(PROJECT_IS_TOP_LEVEL)
-  set_property(GLOBAL PROPERTY USE_FOLDERS ON)
-  if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
-    set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel" FORCE)
-  endif()
+# Compiler options of all targets.
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel" FORCE)
 endif()
 
 # The folder of core/platform for this system.
@@ -20,10 +14,10 @@ endif()
 
 # The presets for development use AUTO: a new warning of another compiler or processor must not stop a user's build.
 set(SIGNET_WERROR OFF CACHE STRING
-    "Warnings of our own code are errors: ON, OFF, or AUTO for the compilers of Debian 12 (gcc 12, clang 14) on x86-64")
+    "Warnings of our own code are errors: ON, OFF, or AUTO for GCC 16 and Clang 22 on x86-64")
 set(signet_werror ${SIGNET_WERROR})
 if(SIGNET_WERROR STREQUAL "AUTO" AND
-   NOT "${CMAKE_SYSTEM_PROCESSOR} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^x86_64 (GNU 12|Clang 14)[.]")
+   NOT "${CMAKE_SYSTEM_PROCESSOR} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^x86_64 (GNU 16|Clang 22)[.]")
   set(signet_werror OFF)
 endif()
 set(SIGNET_CPU "baseline" CACHE STRING
@@ -58,23 +52,13 @@ if(SIGNET_SMALL)
   target_link_options(signet_options INTERFACE LINKER:$<IF:$<PLATFORM_ID:Darwin>,-dead_strip,--gc-sections>)
 endif()
 
-option(SIGNET_LLD "Link with lld if it is installed, which is several times as fast as the default linker" OFF)
-if(SIGNET_LLD)
-  find_program(SIGNET_LLD_PROGRAM ld.lld)
-  if(SIGNET_LLD_PROGRAM)
-    add_link_options(-fuse-ld=lld)
-  else()
-    message(STATUS "lld is not installed; the default linker is used")
-  endif()
-endif()
-
 # In unity builds gcc spends a twelfth of its time on freeing memory, of which machines with 8 GB have enough.
 cmake_host_system_information(RESULT signet_host_memory QUERY TOTAL_PHYSICAL_MEMORY)
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND signet_host_memory GREATER 7500)
   target_compile_options(signet_options INTERFACE --param=ggc-min-heapsize=600000)
 endif()
 
-# signet_hot(TARGET...): modules with loops over all parameters or samples, which gcc 12 vectorises at -O3 only.
+# signet_hot(TARGET...): modules with loops over all parameters or samples, which gcc vectorises fully at -O3 only.
 function(signet_hot)
   foreach(target ${ARGN})
     target_compile_options(${target} PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O3>)

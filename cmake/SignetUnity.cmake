@@ -1,6 +1,5 @@
-# Unity builds. CMake's own have files that name their sources by absolute paths (before 4.0), which no other clone finds
-# in a compiler cache, and compile each source with options alone. These name sources from the root, and join those
-# that have equal options.
+# Unity builds. CMake's own compile each source with options alone. These join the sources that have equal options, and
+# name them from the root, so that other clones find them in a compiler cache.
 
 # Lists the sources of a target that may share a compilation with others, and the options of each, "none" for none.
 function(signet_sources_to_join target result options_result)

@@ -10,7 +10,7 @@ function(signet_add_library name)
   foreach(module ${ARG_MODULES})
     target_sources(${target} PRIVATE $<TARGET_OBJECTS:signet_${module}>)
   endforeach()
-  target_compile_features(${target} PUBLIC cxx_std_20)
+  target_compile_features(${target} INTERFACE cxx_std_20)  # This is all that the public headers need.
   target_include_directories(${target}
     PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> $<INSTALL_INTERFACE:include>
     PRIVATE ${PROJECT_SOURCE_DIR})

@@ -1,13 +1,13 @@
 # Shared part of the ARM toolchain files. Needs SIGNET_TRIPLET, SIGNET_PROCESSOR, SIGNET_ARCH (the preset's name) and
-# SIGNET_QEMU, and takes SIGNET_QEMU_OPTIONS. By default, the compilers are Debian's g++-TRIPLET, and headers and
+# SIGNET_QEMU, and takes SIGNET_QEMU_OPTIONS. By default, the compilers are Debian 12's g++-12-TRIPLET, and headers and
 # libraries come from a sysroot that tools/mksysroot.sh creates (./dev cross does all of this).
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR ${SIGNET_PROCESSOR})
 if(NOT CMAKE_C_COMPILER)
-  set(CMAKE_C_COMPILER ${SIGNET_TRIPLET}-gcc)
+  set(CMAKE_C_COMPILER ${SIGNET_TRIPLET}-gcc-12)
 endif()
 if(NOT CMAKE_CXX_COMPILER)
-  set(CMAKE_CXX_COMPILER ${SIGNET_TRIPLET}-g++)
+  set(CMAKE_CXX_COMPILER ${SIGNET_TRIPLET}-g++-12)
 endif()
 set(CMAKE_LIBRARY_ARCHITECTURE ${SIGNET_TRIPLET})  # lib/TRIPLET and lib/TRIPLET/cmake are searched
 

@@ -18,7 +18,9 @@ jobs:
         with:
           fetch-depth: 0  # The version counts commits.
           persist-credentials: false
-      - run: sudo ./dev release "$GITHUB_REF_NAME"
+      - uses: mamba-org/setup-micromamba@v3
+      # The Debian 12 in which the release is built gets its CMake 4.4 from micromamba.
+      - run: sudo env "PATH=$PATH" ./dev release "$GITHUB_REF_NAME"
       - name: Push the images
         env:
           REGISTRY_AUTH_FILE: ${{ runner.temp }}/registry.json

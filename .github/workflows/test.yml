@@ -27,6 +27,9 @@ jobs:
         with:
           fetch-depth: 0  # The version counts commits.
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+      - name: GCC 16, CMake 4.4 and Node.js 26
+        run: ./dev tools
       - run: ./dev build
       # Before the tests, so that a failed test does not cost the measurement.
       - run: build/release/agent/signet-agent bench --json build/bench.json >build/bench.md
@@ -39,7 +42,7 @@ jobs:
           if-no-files-found: error
       - run: ./dev test dev
 
-  # Formatting, lint and warnings as errors depend on the tools of Debian 12.
+  # Debian 12 has the linters, and the compiler for boards.
   debian:
     strategy:
       fail-fast: false
@@ -56,13 +59,16 @@ jobs:
     timeout-minutes: 180
     steps:
       # Without git, the checkout would have no history.
-      - run: apt-get update && apt-get install -y git ca-certificates procps zstd
+      - run: apt-get update && apt-get install -y git ca-certificates procps zstd curl bzip2
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       # The runner's user owns the folder, and the container runs as root.
       - run: chown -R 0:0 .
+      - uses: mamba-org/setup-micromamba@v3
+      - name: GCC 16, CMake 4.4 and Node.js 26
+        run: ./dev tools
       - uses: actions/cache/restore@v5
         id: cache
         with:
@@ -75,17 +81,6 @@ jobs:
         with:
           path: ${{ env.CCACHE_DIR }}
           key: ${{ steps.cache.outputs.cache-primary-key }}
-
-  conda:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0
-          persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v3
-      - run: ./dev conda
 
   container:
     strategy:
@@ -113,5 +108,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: eval "$(sed -n '/^brew install /,/[^\\]$/p' docs/building.md)"
+      - run: echo "CC=$(brew --prefix llvm)/bin/clang" >>"$GITHUB_ENV"
+      - run: echo "CXX=$CC++" >>"$GITHUB_ENV"
       - run: cmake -B build && cmake --build build -j 3
       - run: python3 tests/cli/install_test.py build cmake

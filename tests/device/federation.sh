@@ -145,10 +145,10 @@ run_federation() { # [ARCH...]
   done
   require_packaging_system
   if ! is_bookworm; then
-    dev_in_bookworm "build test $* qemu" federation "$@"
+    dev_in_bookworm "build boards test $* qemu" federation "$@"
     return
   fi
-  need_packages build test "$@" qemu
+  need_packages build boards test "$@" qemu
   agents=(amd64 "$@")
   natives=("${agents[@]/*/amd64}")
   for arch in "$@"; do make_sysroot "$arch"; done

@@ -27,7 +27,7 @@ move_laptop_caches() { # FROM TO
   done
 }
 
-# It has only what a user needs to get the sources and to call sudo.
+# It has only what a user needs to get the sources and to call sudo, and the tools that ./dev tools would install.
 make_laptop() {
   mkdir -p "$laptop_logs"
   rm -f "$laptop_logs"/*.log
@@ -39,6 +39,8 @@ make_laptop() {
   say 'owner ALL=(ALL) NOPASSWD: ALL' >"$laptop_system/etc/sudoers.d/owner"
   (umask 002 && git clone --quiet --no-local "$root" "$laptop_home/signet")
   move_laptop_caches "$laptop_logs/caches" "$laptop_home"
+  install_tool "$laptop_home/signet/build/tools" compiler
+  install_tool "$laptop_home/signet/build/tools" cmake
   in_laptop chown -R owner: /home/owner
 }
 

@@ -2,6 +2,10 @@
 # The check of ./dev check32, with the real compiler and the project's options, on a small repository.
 set -euo pipefail
 
+command -v g++-12 >/dev/null || {
+  echo "skipped: g++-12 is not installed"
+  exit 4
+}
 tree=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd -P)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
@@ -12,7 +16,7 @@ fail() {
   printf 'FAILED: %s\n%s\n' "$1" "$output" >&2
   exit 1
 }
-configure() { CXX=g++ cmake -S . -G Ninja -DCMAKE_EXPORT_COMPILE_COMMANDS=ON "$@" >/dev/null; }
+configure() { cmake -S . -G Ninja -DCMAKE_EXPORT_COMPILE_COMMANDS=ON "$@" >/dev/null; }
 check() { # FILES_WITH_ERRORS ARGUMENT...
   local code=0
   configure -B build
@@ -27,11 +31,12 @@ mkdir -p "$folder"/small/{core,tests}
 cd "$folder/small"
 echo '/build*/' >.gitignore
 cat >CMakeLists.txt <<CMAKE
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(small CXX)
 if(DEFINED POINTER_BYTES)
   set(CMAKE_SIZEOF_VOID_P \${POINTER_BYTES})
 endif()
+include("$tree/cmake/SignetCompiler.cmake")
 include("$tree/cmake/SignetOptions.cmake")
 include_directories(\${PROJECT_SOURCE_DIR})
 link_libraries(signet::options signet::warnings)
@@ -63,6 +68,16 @@ check 'new.cpp one.cpp' --since base
 echo 'static int same = 1; int* first = &same;' >core/one.cpp
 echo 'static int same = 2; int* second = &same;' >core/new.cpp
 check '' --since base
+
+# Boards have only the part of C++23 that their compiler has.
+printf '#include <expected>\nstd::expected<int, int> known;\n' >core/one.cpp
+printf '#include <ranges>\n#include <vector>\nauto all = std::ranges::to<std::vector>(std::views::iota(0, 3));\n' >core/new.cpp
+check new.cpp --since base
+
+# That compiler is refused for all but boards.
+output=$(CXX=g++-12 configure -B build_old 2>&1) && fail "GCC 12 is accepted"
+[[ $output == *'needs GCC 16 or Clang 22'* ]] || fail "the refusal of GCC 12 does not name the remedy"
+CXX=g++-12 configure -B build_old -DSIGNET_FOR_BOARDS=ON
 
 configure -B build32 -DPOINTER_BYTES=4
 output=$(grep '"command"' build32/compile_commands.json)

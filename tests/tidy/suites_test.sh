@@ -21,7 +21,7 @@ cat >CMakePresets.json <<'JSON'
 {"version": 6, "configurePresets": [{"name": "dev", "generator": "Ninja", "binaryDir": "build/dev"}],
  "testPresets": [{"name": "dev", "configurePreset": "dev"}]}
 JSON
-printf '%s\n' 'cmake_minimum_required(VERSION 3.25)' 'project(suites NONE)' 'enable_testing()' 'add_subdirectory(tests)' >CMakeLists.txt
+printf '%s\n' 'cmake_minimum_required(VERSION 4.4)' 'project(suites NONE)' 'enable_testing()' 'add_subdirectory(tests)' >CMakeLists.txt
 cat >tests/CMakeLists.txt <<'CMAKE'
 set(signet_test_seconds 60)
 set(signet_real_time_folders system)

@@ -6,9 +6,11 @@ tree=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 root=$(mktemp -d)
 caller_folder=$root
 trap 'rm -rf "$root"' EXIT
-unset SIGNET_PACKAGES
+unset SIGNET_PACKAGES CXX
 # shellcheck source=tools/dev/common.sh
 source "$tree/tools/dev/common.sh"
+# shellcheck source=tools/dev/tools.sh
+source "$tree/tools/dev/tools.sh"
 # shellcheck source=tools/dev/packages.sh
 source "$tree/tools/dev/packages.sh"
 # shellcheck source=tools/dev/bookworm.sh
@@ -31,6 +33,12 @@ dpkg() { if [[ $1 == --print-architecture ]]; then say "${system[arch]}"; else c
 missing_of() { printf '%s\n' "$@"; }
 require_sudo() { :; }
 quietly() { "${@:3}"; }
+
+declare -A has=([gcc]=16 [clang]='' [cmake]=4.4.0 [node]=26.0.0)
+c++() { printf '%s\n' "#define __GNUC__ ${has[gcc]}" ${has[clang]:+"#define __clang_major__ ${has[clang]}"}; }
+cmake() { [[ -n ${has[cmake]} ]] && say "cmake version ${has[cmake]}"; }
+node() { say "v${has[node]}"; }
+micromamba() { mkdir -p "$4" && say "step: conda-forge ${*: -1}"; }
 
 install_packages() { say "step: install here $*"; }
 as_root() { say "step: as root $*"; }
@@ -66,8 +74,34 @@ said=$(for free in 900000 1100000 3200000 20000000; do jobs_with $free; done)
 
 use_system debian bookworm 2.36
 said=$(run_cross arm64 --no-tests)
-expect_lines "$said" 'install here .*g\+\+-aarch64' 'sysroot arm64' 'build arm64 signet_packages' 'package arm64'
+expect_lines "$said" 'install here .*g\+\+-12 .*g\+\+-aarch64' 'sysroot arm64' 'build arm64 signet_packages' 'package arm64'
 [[ $said != *bookworm* ]] || fail "Debian 12 builds in another Debian 12: $said"
+
+# A tool that is too old is named before anything is installed. Packages need no new compiler.
+has[gcc]=15
+expect_refusal "needs GCC 16 or Clang 22, and this machine has GCC 15. './dev tools' installs it" run_build release
+SIGNET_PACKAGES=skip expect_refusal 'has GCC 15' run_programs
+expect_lines "$(run_cross amd64 --no-tests)" 'install here .*g\+\+-12' 'build amd64'
+has+=([gcc]=4 [clang]=21)
+expect_refusal 'has Clang 21' run_build release
+has[clang]=22
+expect_lines "$(run_build release)" 'build release'
+has[cmake]=3.25.1
+expect_refusal 'needs CMake 4.4, and this machine has CMake 3.25.1. .* https://cmake.org' run_cross arm64
+has[cmake]=''
+expect_refusal 'needs CMake 4.4, and this machine has none' run_build release
+has+=([cmake]=4.10.1 [node]=24.9.0)
+expect_lines "$(run_build release)" 'build release'
+expect_refusal 'needs Node.js 26, and this machine has Node.js 24.9.0' require_tool node
+
+# ./dev tools installs only what is too old.
+said=$(run_tools 2>&1) || true
+expect_lines "$said" 'Clang 22' 'CMake 4.10.1' 'conda-forge nodejs=26$'
+[[ $(grep -c step: <<<"$said") == 1 && -L $tools_folder/bin/npm ]] || fail "./dev tools did not install Node.js alone: $said"
+
+# The Debian 12 of another system gets a CMake that runs there.
+use_system debian trixie 2.41
+expect_lines "$(run_cross arm64)" 'conda-forge cmake=4.4$' 'in bookworm as .* ./dev cross arm64'
 
 # Only the installation runs as root, and the repository is signed outside, where the user's keys are.
 for other in 'debian trixie 2.41' 'ubuntu noble 2.39' 'raspbian bookworm 2.36'; do
@@ -105,7 +139,7 @@ expect_lines "$(run_build release)" 'install here .* libjpeg-dev ' 'build releas
 use_system ubuntu jammy 2.35
 expect_refusal 'ubuntu jammy is too old .* Ubuntu 24.04 .* Containerfile' run_build release
 use_system fedora 42 2.41
-expect_refusal 'fedora 42 is not Debian.*SIGNET_PACKAGES=skip: g\+\+ cmake' run_build release
+expect_refusal 'fedora 42 is not Debian.*SIGNET_PACKAGES=skip: libc6-dev binutils' run_build release
 expect_refusal 'this is fedora 42' run_cross arm64
 expect_lines "$(SIGNET_PACKAGES=skip run_build release)" 'build release'
 use_system debian trixie 2.41 arm64

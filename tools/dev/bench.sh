@@ -134,15 +134,15 @@ bench_arm() { # [ARCH...] [OPTION...]
   ((${#architectures[@]} > 0)) || architectures=(arm64 armhf armv6)
   require_packaging_system
   if ! is_bookworm; then
-    dev_in_bookworm "build test qemu plugin ${architectures[*]}" bench arm "${architectures[@]}" "$@"
+    dev_in_bookworm "build boards test qemu plugin ${architectures[*]}" bench arm "${architectures[@]}" "$@"
     return
   fi
-  need_packages build test qemu plugin "${architectures[@]}"
+  need_packages build boards test qemu plugin "${architectures[@]}"
   for arch in "${architectures[@]}"; do
     make_sysroot "$arch"
     build_preset "$arch" counted_work
   done
-  g++ -std=c++20 -O2 -shared -fPIC "$root/tests/bench/instruction_plugin.cpp" -o "$root/build/instruction_plugin.so"
+  g++-12 -std=c++23 -O2 -shared -fPIC "$root/tests/bench/instruction_plugin.cpp" -o "$root/build/instruction_plugin.so"
   /usr/bin/python3 "$root/tests/bench/instructions.py" --build "$root/build" "${architectures[@]}" "$@"
 }
 

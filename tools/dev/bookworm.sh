@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Packages and images are built on Debian 12 (bookworm), the oldest system that they must run on. Other systems get one
 # in build/rootfs-bookworm. Sourced by ./dev, which sets root.
-: "${root:?}"
+: "${root:?}" "${tools_folder:?}"
 
 readonly bookworm_rootfs=$root/build/rootfs-bookworm
 
@@ -67,6 +67,8 @@ need_packages_on_bookworm() { # GROUP...
   fi
   require_packaging_system
   require_sudo "packages are built in a Debian 12 in build/rootfs-bookworm, and only root can enter it"
+  # The CMake of this system may need its newer libraries. ./dev finds this one there, too.
+  install_tool "$tools_folder" cmake
   bookworm_has_notices || make_bookworm
   mapfile -t packages < <(packages_of "$@" | sort -u)
   mapfile -t missing < <(DPKG_ADMINDIR=$bookworm_rootfs/var/lib/dpkg missing_of "${packages[@]}")

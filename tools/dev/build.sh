@@ -14,7 +14,8 @@ groups_of_preset() {
     release) say build ;;
     asan | parsers | tsan | fuzz) say build test asan ;;
     bench) say build test bench ;;
-    arm64 | armhf | armv6) say build test "$1" qemu ;;
+    amd64) say build boards test ;;
+    arm64 | armhf | armv6) say build boards test "$1" qemu ;;
     *) say build test ;;
   esac
 }

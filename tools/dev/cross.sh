@@ -22,19 +22,17 @@ emulator_of() { # ARCH
   esac
 }
 
-# Packages for the sysroot: the -dev packages of the table, Catch2, the C and C++ libraries in the version of the
-# cross compiler, and for the archive the module that resolves names with mDNS.
-sysroot_packages() { # TRIPLET
-  local version
-  version=$("$1-g++" -dumpversion)
-  say "libc6-dev" "libstdc++-${version%%.*}-dev" libnss-mdns
+# Packages for the sysroot: the -dev packages of the table, Catch2, the C++ library of Debian 12's compiler,
+# and for the archive the module that resolves names with mDNS.
+sysroot_packages() {
+  say libstdc++-12-dev libnss-mdns
   packages_of build test | grep -E -e '-dev$' -e '^catch2$'
 }
 
-# That of amd64 only supplies the libraries of the archive.
+# That of amd64 is not used for building. It has the libraries of the archive, and those that the packages may need.
 make_sysroot() { # ARCH
   local packages
-  read -rd '' -a packages < <(sysroot_packages "$(triplet_of "$1")") || true
+  read -rd '' -a packages < <(sysroot_packages) || true
   quietly "sysroot for $1" "$root/build/sysroot-$1.log" \
     "$root/tools/mksysroot.sh" "$(debian_name_of "$1")" "$root/build/sysroot-$1" "${packages[@]}"
 }

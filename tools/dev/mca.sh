@@ -21,7 +21,7 @@ mca_assembly() {
   # The one header of the host that may be seen: the others are another processor's.
   ln -sf "$(pkg-config --variable=includedir libxxhash)/xxhash.h" "$include/xxhash.h"
   for file in "${mca_files[@]}"; do
-    aarch64-linux-gnu-g++ -std=c++20 -O3 -mcpu=cortex-a72 -ffp-contract=$contracts -fno-trapping-math \
+    aarch64-linux-gnu-g++-12 -std=c++23 -O3 -mcpu=cortex-a72 -ffp-contract=$contracts -fno-trapping-math \
       -DXXH_NO_PREFETCH -DSIGNET_NEON_KERNELS -I"$root" -I"$include" -S "$root/tests/bench/$file.cpp" -o "$root/build/mca/$file.s" || return
     contracts=fast
   done

@@ -4,8 +4,8 @@
 
 # group, package, why
 readonly package_table='
-build g++                      the C++20 compiler
-build cmake                    the build description
+build libc6-dev                the C library
+build binutils                 makes static libraries
 build ninja-build              runs the build
 build ccache                   compiles nothing twice
 build pkg-config               finds libraries for CMake
@@ -35,6 +35,7 @@ build libsystemd-dev           a service tells its manager how it does
 build libcivetweb-dev          the page that shows a run in a browser
 build libqrencode-dev          its link for a phone
 build libmosquitto-dev         reports runs and predictions to Home Assistant
+boards g++-12                  the compiler of Debian 12, whose programs run there
 dev   lld                      links the programs quickly
 dev   catch2                   the build that the demo shares with the tests looks for it
 dev   python3                  the same
@@ -85,23 +86,22 @@ mdns  iproute2                 network namespaces
 mdns  avahi-daemon             announces coordinators
 mdns  avahi-utils              finds them
 mdns  dbus                     how the one asks the other
-lint  clang-format             layout of the C++ files
-lint  clang-tidy               static checks of the C++ files
+lint  g++-12                   checks that the code for boards compiles
+lint  clang-format-22          layout of the C++ files
+lint  clang-tidy-22            static checks of the C++ files
 lint  shellcheck               static checks of the scripts
 lint  flake8                   static checks of the Python files
 lint  python3                  runs clang-tidy
 lint  mypy                     checks the types of the Python files
-page  nodejs                   checks the sources of the page, and runs its tests
-npm   npm                      installs the tools for them
 browser chromium               opens the page
 metrics prometheus             reads its metrics, and checks the alerts
 helm  openssl                  makes the keys of a Kubernetes for the test of the chart
 helm  catatonit                is the first process of its pods
 helm  iproute2                 sets up its network
-asan  clang                    the compiler with the sanitizers
-asan  libclang-rt-dev          the sanitizers themselves
-asan  llvm                     names the functions in their reports
-asan  lld                      links the programs quickly
+asan  clang-22                 the compiler with the sanitizers
+asan  libclang-rt-22-dev       the sanitizers themselves
+asan  llvm-22                  names the functions in their reports
+asan  lld-22                   links the programs quickly
 arm64 g++-aarch64-linux-gnu    compiler for 64-bit boards
 armhf g++-arm-linux-gnueabihf  compiler for 32-bit boards
 armv6 g++-arm-linux-gnueabi    compiler for the Raspberry Pi 1 and Zero
@@ -189,7 +189,7 @@ install_packages() {
 }
 
 # The version of the C library tells the age of all derived systems, whatever their names: Debian 12 has 2.36, Ubuntu
-# 22.04 has 2.35. Older systems lack gcc 12, CMake 3.25 and some libraries.
+# 22.04 has 2.35. Older systems lack some libraries.
 require_recent_system() {
   local library
   library=$(getconf GNU_LIBC_VERSION)
@@ -205,9 +205,14 @@ require_sudo() { # REMEDY
   sudo true || fail "sudo was refused; $1"
 }
 
-# Makes sure that the packages of these groups are there. Touches the network only if one is not.
+# Makes sure that the packages of these groups are there. Touches the network only if one is not. The group `build` also
+# needs the tools that no package has, except that `boards` brings its own compiler.
 need_packages() { # GROUP...
   local packages missing package
+  if [[ " $* " == *" build "* ]]; then
+    require_tool cmake
+    [[ " $* " == *" boards "* ]] || require_tool compiler
+  fi
   [[ ${SIGNET_PACKAGES:-} == skip ]] && return
   mapfile -t packages < <(packages_of "$@" | awk '!seen[$0]++')
   if ! has_apt; then

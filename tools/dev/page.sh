@@ -6,12 +6,6 @@ readonly page_sources=$root/coordinator/page/web
 # npm's packages and all that is made lie there, so that the tree holds sources alone.
 readonly page_folder=$root/build/page
 
-need_npm() {
-  need_packages page
-  # Some releases of Node.js bring npm along, and Debian's package of it does not go with those.
-  command -v npm >/dev/null || need_packages npm
-}
-
 prepare_page_folder() {
   mkdir -p "$page_folder"
   cp "$page_sources"/{package.json,tsconfig.json,eslint.config.js} "$page_folder"
@@ -20,7 +14,7 @@ prepare_page_folder() {
   cp -r "$root/tests/page" "$page_folder/tests"
   cmp -s "$page_sources/package-lock.json" "$page_folder/package-lock.json" && return
   cp "$page_sources/package-lock.json" "$page_folder"
-  if ! (cd "$page_folder" && quietly "npm's packages" "$root/build/page.npm.log" npm ci --no-audit --no-fund); then
+  if ! (cd "$page_folder" && quietly "npm's packages" "$root/build/page.npm.log" npm ci --engine-strict --no-audit --no-fund); then
     rm "$page_folder/package-lock.json"
     return 1
   fi
@@ -68,7 +62,7 @@ run_page() {
     test) shift ;;
     *) fail_usage "./dev page takes --check or test, not '$mode'" ;;
   esac
-  need_npm
+  require_tool node
   prepare_page_folder
   if [[ $mode == test ]]; then
     test_page "$@"

@@ -6,7 +6,7 @@
 # kernels of three instruction sets.
 readonly agent_bytes_max_board=6500000 agent_bytes_max_amd64=8000000
 
-# The version of cmake/SignetVersion.cmake, without CMake, which may only be installed in build/rootfs-bookworm.
+# The version of cmake/SignetVersion.cmake, without a build.
 version_of_commit() {
   [[ $(git -C "$root" rev-parse --is-shallow-repository 2>/dev/null) == false ]] ||
     fail "the version counts commits, which needs a clone with its history; in a shallow one, run: git fetch --unshallow"
@@ -51,7 +51,7 @@ collect_release() { # VERSION ARCH...
 # The archive for armv6 needs armel, which leaves Debian's mirrors before the other architectures do.
 has_armel() {
   local code=0
-  need_packages_on_bookworm build || exit
+  need_packages_on_bookworm build boards || exit
   quietly "looking for armel" "$root/build/armel.log" \
     on_bookworm "$root/tools/mksysroot.sh" armel "$root/build/armel" libc6 || code=$?
   rm -rf "$root"/build/armel{,.apt}

@@ -34,5 +34,7 @@ run_trixie() { # [COMMAND [ARGUMENT...]]
   mapfile -t packages < <(trixie_packages)
   SIGNET_SUITE=trixie quietly "Debian trixie" "$root/build/rootfs-trixie.log" \
     "$root/tools/mkrootfs.sh" "$(dpkg --print-architecture)" "$root/build/rootfs-trixie" "${packages[@]}"
+  install_tool "$root/build/trixie/tools" compiler
+  install_tool "$root/build/trixie/tools" cmake
   in_trixie ./dev "$@"
 }
