@@ -1,7 +1,7 @@
 #pragma once
 
 #include <cstdint>
-#include <new>
+#include <expected>
 #include <optional>
 #include <string>
 #include <utility>
@@ -54,59 +54,32 @@ struct Error {
   std::string remedy;  ///< empty, or the end of `message`
 };
 
-/// A value, or an error. A type of our own because it must be [[nodiscard]]: gcc 12 does not warn
-/// when an expected-like value is ignored. It holds a union, because a std::variant for each T
-/// takes the compiler much longer.
+/// A value, or an error. Unlike a bare std::expected, it is [[nodiscard]] with gcc 12 too, takes an
+/// Error without std::unexpected, and checks each access in every build.
 template <typename T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : value_(std::move(value)), has_value_(true) {}       // NOLINT: implicit
-  Result(Error error) : error_(std::move(error)), has_value_(false) {}  // NOLINT: implicit
-  Result(const Result& other) { construct(other); }
-  Result(Result&& other) noexcept { construct(std::move(other)); }
-  Result& operator=(Result other) noexcept {
-    destroy();
-    construct(std::move(other));
-    return *this;
-  }
-  ~Result() { destroy(); }
+  Result(T value) : held_(std::in_place, std::move(value)) {}      // NOLINT: implicit
+  Result(Error error) : held_(std::unexpect, std::move(error)) {}  // NOLINT: implicit
 
-  explicit operator bool() const { return has_value_; }
+  explicit operator bool() const { return held_.has_value(); }
   T& operator*() & { return value(); }
   const T& operator*() const& { return const_cast<Result*>(this)->value(); }
   T&& operator*() && { return std::move(value()); }
   T* operator->() { return &value(); }
   const T* operator->() const { return &const_cast<Result*>(this)->value(); }
   const Error& error() const {
-    SIGNET_CHECK(!has_value_, "error() of a Result that holds a value");
-    return error_;
+    SIGNET_CHECK(!held_.has_value(), "error() of a Result that holds a value");
+    return held_.error();
   }
 
  private:
   T& value() {
-    SIGNET_CHECK(has_value_, error_.message);
-    return value_;
-  }
-  template <typename Other>
-  void construct(Other&& other) {
-    has_value_ = other.has_value_;
-    if (has_value_)
-      new (&value_) T(std::forward<Other>(other).value_);
-    else
-      new (&error_) Error(std::forward<Other>(other).error_);
-  }
-  void destroy() {
-    if (has_value_)
-      value_.~T();
-    else
-      error_.~Error();
+    SIGNET_CHECK(held_.has_value(), held_.error().message);
+    return *held_;
   }
 
-  union {
-    T value_;
-    Error error_;
-  };
-  bool has_value_;
+  std::expected<T, Error> held_;
 };
 
 /// Success, or an error.
@@ -114,16 +87,16 @@ template <>
 class [[nodiscard]] Result<void> {
  public:
   Result() = default;
-  Result(Error error) : error_(std::move(error)) {}  // NOLINT: implicit
+  Result(Error error) : held_(std::unexpect, std::move(error)) {}  // NOLINT: implicit
 
-  explicit operator bool() const { return !error_.has_value(); }
+  explicit operator bool() const { return held_.has_value(); }
   const Error& error() const {
-    SIGNET_CHECK(error_.has_value(), "error() of a Result that succeeded");
-    return *error_;
+    SIGNET_CHECK(!held_.has_value(), "error() of a Result that succeeded");
+    return held_.error();
   }
 
  private:
-  std::optional<Error> error_;
+  std::expected<void, Error> held_;
 };
 
 using Status = Result<void>;
