@@ -12,7 +12,7 @@ namespace {
 
 struct KindOfFault {
   std::string_view name;
-  double FleetFaults::*chance;
+  double FleetFaults::* chance;
 };
 
 // In the order of FaultKind.

@@ -82,13 +82,11 @@ Keys make_keys() {
        "Address of the coordinator, or several addresses to try in turn. The value \"mdns\" "
        "searches the local network for the coordinator whose public key matches `server_key`."},
       coordinator_rule(), [](auto& c) -> auto& { return c.coordinator; });
-  keys.text(
-      {"server_key", "Public key of the coordinator."}, server_key_rule(),
-      [](auto& c) -> auto& { return c.server_key; });
-  keys.text(
-      {"key_file", "File with the key pair of this board, which `signet-agent join` creates.",
-       "\"/etc/signet/agent.key\""},
-      config::path_rule(), [](auto& c) -> auto& { return c.key_file; });
+  keys.text({"server_key", "Public key of the coordinator."}, server_key_rule(),
+            [](auto& c) -> auto& { return c.server_key; });
+  keys.text({"key_file", "File with the key pair of this board, which `signet-agent join` creates.",
+             "\"/etc/signet/agent.key\""},
+            config::path_rule(), [](auto& c) -> auto& { return c.key_file; });
   keys.word<config::EncryptionMode>(
       {"encryption",
        "Whether to encrypt the connection. auto: encrypt if the agent has keys, otherwise connect "
@@ -101,10 +99,9 @@ Keys make_keys() {
        "\"/var/lib/signet-agent/data\""},
       config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
   add_job_paths_key(keys);
-  keys.text(
-      {"data.shard", "Shard of the data to use, if several boards have the same data set.",
-       "\"0/4\""},
-      shard_rule(), [](auto& c) -> auto& { return c.shard; });
+  keys.text({"data.shard", "Shard of the data to use, if several boards have the same data set.",
+             "\"0/4\""},
+            shard_rule(), [](auto& c) -> auto& { return c.shard; });
   add_memory_key(keys);
   add_keep_keys(keys);
   add_rename_key(keys);
@@ -113,11 +110,10 @@ Keys make_keys() {
       {"training.batch",
        "Batch size on this board; lower it if the board is too slow. 0 uses the job's batch size."},
       {0, 65536, "samples"}, [](auto& c) -> auto& { return c.batch; });
-  keys.integer(
-      {"training.threads",
-       "Number of threads that compute gradients (does not affect the result); 0 uses all "
-       "processors but one."},
-      {0, 256, "threads"}, [](auto& c) -> auto& { return c.threads; });
+  keys.integer({"training.threads",
+                "Number of threads that compute gradients (does not affect the result); 0 uses all "
+                "processors but one."},
+               {0, 256, "threads"}, [](auto& c) -> auto& { return c.threads; });
   add_guest_keys(keys);
   add_model_keys(keys);
   add_budget_keys(keys);

@@ -27,9 +27,8 @@ void add_model_keys(config::KeyTable<AgentConfig>& keys) {
        "Minimum time between saves of the model, to reduce SD card wear. The model is also saved "
        "when the run ends. If this is 0, the model is never saved."},
       {0, 1e9, "s"}, [](auto& c) -> auto& { return c.model.every; });
-  keys.word<bool>(
-      {"model.onnx", "Also write the model as .onnx, for other programs."},
-      {{"no", false}, {"yes", true}}, [](auto& c) -> auto& { return c.model.onnx; });
+  keys.word<bool>({"model.onnx", "Also write the model as .onnx, for other programs."},
+                  {{"no", false}, {"yes", true}}, [](auto& c) -> auto& { return c.model.onnx; });
 }
 
 }  // namespace signet

@@ -15,12 +15,11 @@ void add_budget_keys(config::KeyTable<AgentConfig>& keys) {
        "The delta of differential privacy: the accepted probability that the privacy guarantee set "
        "by privacy.epsilon_max fails."},
       {1e-12, 0.01, ""}, [](auto& c) -> auto& { return c.privacy.delta; });
-  keys.text(
-      {"privacy.ledger",
-       "File that records the spent privacy budget. If empty, the service uses a file named "
-       "privacy.ledger in its state folder.",
-       "\"/var/lib/signet-agent/privacy.ledger\""},
-      config::path_rule(), [](auto& c) -> auto& { return c.privacy.ledger; });
+  keys.text({"privacy.ledger",
+             "File that records the spent privacy budget. If empty, the service uses a file named "
+             "privacy.ledger in its state folder.",
+             "\"/var/lib/signet-agent/privacy.ledger\""},
+            config::path_rule(), [](auto& c) -> auto& { return c.privacy.ledger; });
 }
 
 Status check_budget(const AgentConfig& config) {

@@ -28,13 +28,12 @@ std::optional<std::array<std::string_view, kParts>> parts_of(std::string_view li
 
 /// True if one of the quoted entries is this key. Keys contain no quotation marks.
 bool has_key(std::string_view entries, std::string_view key) {
-  return entries.find('"' + std::string(kKeyEntry) + std::string(key) + '"') !=
-         std::string_view::npos;
+  return entries.contains('"' + std::string(kKeyEntry) + std::string(key) + '"');
 }
 
 /// The protocol column is that of the query; both protocols return addresses of either family.
 bool is_v6(const std::array<std::string_view, kParts>& parts) {
-  return parts[kAddress].find(':') != std::string_view::npos;
+  return parts[kAddress].contains(':');
 }
 
 std::string host_of(const std::array<std::string_view, kParts>& parts) {

@@ -27,8 +27,7 @@ Result<std::string> LineSplitter::add(std::string_view bytes) {
 
 bool is_heading(std::string_view line) {
   if (line.ends_with('\n')) line.remove_suffix(1);
-  if (line.empty() || line[0] == '{' || line.find(" {\"") != std::string_view::npos ||
-      (line[0] >= '0' && line[0] <= '9'))
+  if (line.empty() || line[0] == '{' || line.contains(" {\"") || (line[0] >= '0' && line[0] <= '9'))
     return false;
   const std::string_view separators =
       line.find_first_of(",;\t") == std::string_view::npos ? " " : ",;\t";

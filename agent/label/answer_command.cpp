@@ -16,7 +16,7 @@ std::string class_argument(const std::string& label) {
 
 /// What stands before the first "=" is taken for the column.
 std::string group_argument(const std::string& group, const std::string& column) {
-  const bool needs_column = group.find('=') != std::string::npos;
+  const bool needs_column = group.contains('=');
   return (needs_column ? column + "=" : "") + group_name(group);
 }
 

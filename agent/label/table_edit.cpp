@@ -86,7 +86,7 @@ void add_line(PeriodTable& table, const NewLine& line) {
     cells.emplace(column, line.group);
   }
   std::string& text = table.text;
-  const char* end = text.find("\r\n") != std::string::npos ? "\r\n" : "\n";
+  const char* end = text.contains("\r\n") ? "\r\n" : "\n";
   if (!text.ends_with('\n')) text += end;
   for (const std::string& column : table.columns) {
     if (&column != table.columns.data()) text += table.separator;

@@ -52,9 +52,11 @@ const ModelOffer* OfferClient::next_offer(Instant now) const {
 bool OfferClient::fetches(Instant now) const {
   if (!active_) return next_offer(now) != nullptr;
   return active_->stage == Stage::Fetching || active_->file->size() < active_->offer.bytes ||
-         std::ranges::any_of(offers_, [&](const ModelOffer& one) {
-           return one.id != active_->offer.id && ready_at(one) <= now;
-         });
+         std::ranges::any_of(
+             offers_,
+             [&](const ModelOffer& one) {
+               return one.id != active_->offer.id && ready_at(one) <= now;
+             });
 }
 
 bool OfferClient::waits_for_others() const {

@@ -54,7 +54,7 @@ class Recorder {
 
   static bool is_of_signet(const std::string& topic) { return topic.starts_with("signet/"); }
   static bool is_prediction(const std::string& topic) {
-    return is_of_signet(topic) && topic.find("/prediction") != std::string::npos;
+    return is_of_signet(topic) && topic.contains("/prediction");
   }
   static bool is_discovery(const std::string& topic) {
     return topic.starts_with("homeassistant/") && topic.ends_with("/config");

@@ -29,7 +29,7 @@ std::string payload_json(std::string payload) {
   if (payload.starts_with("\xEF\xBB\xBF")) payload.erase(0, 3);
   if (payload.empty()) return "null";
   // The parser skips another byte order mark, and takes NUL for the end.
-  if (payload.front() == '\xEF' || payload.find('\0') != std::string::npos || !is_json(payload))
+  if (payload.front() == '\xEF' || payload.contains('\0') || !is_json(payload))
     return print_json(payload);
   std::erase_if(payload, [](char c) { return c == '\n' || c == '\r'; });
   return payload;
@@ -38,8 +38,7 @@ std::string payload_json(std::string payload) {
 }  // namespace
 
 bool is_reading(const MqttMessage& message) {
-  return message.payload.size() <= kReadingBytesMax &&
-         message.payload.find('\0') == std::string::npos;
+  return message.payload.size() <= kReadingBytesMax && !message.payload.contains('\0');
 }
 
 std::string local_date(WallClock clock) {

@@ -90,8 +90,7 @@ bool names_clock(const SurveyedColumn& column) {
 bool names_total(const SurveyedColumn& column) {
   constexpr std::array parts{"total", "count", "energy", "kwh", "meter"};
   const std::string lower = lower_case(column.name);
-  return std::ranges::any_of(
-      parts, [&](const char* part) { return lower.find(part) != std::string::npos; });
+  return std::ranges::any_of(parts, [&](const char* part) { return lower.contains(part); });
 }
 
 /// InfluxDB adds these columns to each result.

@@ -53,7 +53,7 @@ bool are_digits_of_dates(const TimeCells& table, const Column& column) {
 
 std::string doubt_of_date(const TimeCells& table, const Column& column,
                           const std::string& pattern) {
-  if (pattern.find(column.part()) == std::string::npos) return "";
+  if (!pattern.contains(column.part())) return "";
   const DateOrder order = column.content.has_date ? order_with_points(column) : DateOrder::Unknown;
   if (order == DateOrder::MonthFirst)
     return column.subject() +

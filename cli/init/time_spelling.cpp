@@ -157,7 +157,7 @@ std::string guess_pattern(const TimeCells& table, const Cells& ignored) {
 bool keeps_numbers(const InitCommand& command, const TimeCells& table, const std::string& pattern) {
   const auto is_number = [&](const Column& column) {
     return column.content.kind == CellKind::Numbers && column.content.unit.empty() &&
-           pattern.find("{" + column.name) != std::string::npos;
+           pattern.contains("{" + column.name);
   };
   return !command.needs_order() && !command.marks_periods() &&
          !names_long_table(table.header, DataSpec()) &&

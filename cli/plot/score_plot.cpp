@@ -51,8 +51,8 @@ Range range_of(const std::vector<ScoredSample>& samples) {
 }
 
 /// The stretches of successive samples with this property.
-std::vector<Range> stretches(const std::vector<ScoredSample>& samples, bool ScoredSample::*property,
-                             double Moment::*x) {
+std::vector<Range> stretches(const std::vector<ScoredSample>& samples,
+                             bool ScoredSample::* property, double Moment::* x) {
   std::vector<Range> ranges;
   bool continues = false;
   for (const ScoredSample& sample : samples) {
@@ -130,7 +130,7 @@ class ScorePlot final : public Plot {
 
   void draw(Page& page, const ScoredLog& log, Omissions& omissions) const {
     const Clock clock = log.log.has_changed_clock() ? Clock::None : log.log.clock();
-    double Moment::*const x = clock == Clock::None ? &Moment::row : &Moment::ms;
+    double Moment::* const x = clock == Clock::None ? &Moment::row : &Moment::ms;
     std::vector<Point> scores, thresholds;
     std::vector<double> places;
     for (const ScoredSample& sample : log.samples) {

@@ -46,11 +46,10 @@ Keys make_keys() {
   Keys keys("Configuration of a Signet coordinator. The job file defines the training.",
             "`signet-coordinator sample-config` shows every key",
             {{"", ""}, {"data", "Test data for evaluating the model."}, {"log", ""}});
-  keys.text(
-      {"listen",
-       "Address to listen on for agents. Use 0.0.0.0 instead of 127.0.0.1 to accept other "
-       "machines. Port 0 picks a free port."},
-      config::listen_rule(), [](auto& c) -> auto& { return c.listen; });
+  keys.text({"listen",
+             "Address to listen on for agents. Use 0.0.0.0 instead of 127.0.0.1 to accept other "
+             "machines. Port 0 picks a free port."},
+            config::listen_rule(), [](auto& c) -> auto& { return c.listen; });
   keys.text(
       {"state",
        "State file of the run. If empty, NAME.signet in the current folder is used, where NAME is "
@@ -113,11 +112,10 @@ Keys make_keys() {
        "mqtts:// uses TLS.",
        "\"mqtt://signet:password@homeassistant.local:1883\""},
       mqtt_rule(), [](auto& c) -> auto& { return c.mqtt; });
-  keys.text(
-      {"data.path",
-       "Folder of the test data. Without it, only a job with evaluate.holdout is evaluated.",
-       "\"/usr/share/datasets/fashion-mnist\""},
-      config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
+  keys.text({"data.path",
+             "Folder of the test data. Without it, only a job with evaluate.holdout is evaluated.",
+             "\"/usr/share/datasets/fashion-mnist\""},
+            config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
   config::add_log_level(keys);
   return keys;
 }

@@ -21,7 +21,7 @@ struct BoardMoments {
   double mean = 0, deviation = 0;
 };
 
-double usual_of(std::span<const BoardMoments> boards, double BoardMoments::*figure) {
+double usual_of(std::span<const BoardMoments> boards, double BoardMoments::* figure) {
   std::vector<double> values;
   for (const BoardMoments& one : boards) values.push_back(one.*figure);
   return median_of(std::move(values));

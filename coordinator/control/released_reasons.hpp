@@ -9,9 +9,7 @@ namespace signet {
 /// Releases up to 0.10 saved only the text of a reason. These are their words; only upgrades.cpp
 /// needs them.
 inline Hindrance hindrance_of_released(std::string_view text) {
-  const auto has = [text](std::string_view words) {
-    return text.find(words) != std::string_view::npos;
-  };
+  const auto has = [text](std::string_view words) { return text.contains(words); };
   if (text.empty()) return Hindrance::None;
   if (text.starts_with("slowed: ")) return Hindrance::Rest;
   if (text.starts_with("too hot") || text.starts_with("throttled because of heat"))

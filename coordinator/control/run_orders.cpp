@@ -79,11 +79,9 @@ Result<RunOrder> checked(const FieldReader& reader, const RunOrder& order) {
 /// True for the job, and for paths that stay below files/ or data/.
 bool is_copy_name(const std::string& name) {
   if (name == "job.toml") return true;
-  const auto has = [path = name + "/"](std::string_view part) {
-    return path.find(part) != std::string::npos;
-  };
+  const auto has = [path = name + "/"](std::string_view part) { return path.contains(part); };
   return (name.starts_with("files/") || name.starts_with("data/")) && !has("//") && !has("/./") &&
-         !has("/../") && name.find('\0') == std::string::npos;
+         !has("/../") && !name.contains('\0');
 }
 
 Result<RunOrder> read_part(const Json& json, std::string_view content) {

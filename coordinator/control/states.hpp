@@ -209,9 +209,7 @@ inline StateWords words_of(Problem /*any*/) {
 }
 
 template <typename T>
-concept WordedState = requires(T state) {
-  words_of(state);
-};
+concept WordedState = requires(T state) { words_of(state); };
 
 template <WordedState T>
 const char* to_string(T state) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <utility>
 
 #include "coordinator/roster/roster.hpp"
@@ -77,10 +78,9 @@ Enrolment::Enrolment(FleetRecord record) {
   for (FleetToken& token : record.tokens) add(std::move(token));
   // Only for recent tokens, because each key needs a multiplication on the curve.
   std::size_t used = 0;
-  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot read this library's views::reverse.
-  for (auto it = tokens_.rbegin(); it != tokens_.rend(); ++it)
-    if (!it->second.is_used_up() || used++ < kRecentTokensMax)
-      join_keys_.insert(join_key_of(it->second.hash).public_key);
+  for (const auto& token : tokens_ | std::views::reverse | std::views::values)
+    if (!token.is_used_up() || used++ < kRecentTokensMax)
+      join_keys_.insert(join_key_of(token.hash).public_key);
 }
 
 void Enrolment::add(FleetToken token) {

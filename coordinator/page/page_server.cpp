@@ -185,7 +185,7 @@ Result<std::unique_ptr<PageServer>> PageServer::open(Setup setup, PageFeed& feed
   if (server->context_ == nullptr) {
     // civetweb reports the cause only in the text that it logs.
     const std::string taken = std::generic_category().message(EADDRINUSE);
-    const bool in_use = server->why_not_.find(taken) != std::string::npos;
+    const bool in_use = server->why_not_.contains(taken);
     return Error{in_use ? ErrorKind::Unavailable : ErrorKind::Denied,
                  address.text() + ": " + (in_use ? "the port is in use" : server->why_not_)};
   }

@@ -46,7 +46,7 @@ std::string model_in(const Path& folder, const std::string& name, const std::str
   std::ranges::reverse(*others);  // the newest first
   for (const std::string& other : *others)
     if (is_dated_name(other) && other.ends_with(".best.safetensors") == best &&
-        other.find(".diverged.") == std::string::npos && is_model_of(folder / other, run))
+        !other.contains(".diverged.") && is_model_of(folder / other, run))
       return folder / other;
   return "";
 }

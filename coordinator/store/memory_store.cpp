@@ -1,6 +1,7 @@
 #include "coordinator/store/memory_store.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -197,10 +198,9 @@ Result<std::optional<RoundId>> MemoryStore::last_round() {
 
 Result<std::optional<StoredSnapshot>> MemoryStore::latest_snapshot() {
   const auto& snapshots = disk_->written_.snapshots;
-  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot read this library's views::reverse.
-  for (auto it = snapshots.rbegin(); it != snapshots.rend(); ++it)
-    if (digest(std::span<const float>(it->second->parameters)) == it->second->digest)
-      return std::optional(*it->second);
+  for (const auto& snapshot : snapshots | std::views::reverse | std::views::values)
+    if (digest(std::span<const float>(snapshot->parameters)) == snapshot->digest)
+      return std::optional(*snapshot);
   if (snapshots.empty()) return std::optional<StoredSnapshot>();
   return corrupt_memory("the snapshot before round " +
                         std::to_string(snapshots.rbegin()->first.value) +

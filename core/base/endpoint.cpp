@@ -25,11 +25,10 @@ const char* objection_to_host(std::string_view host) {
   if (host == "*") return nullptr;
   const bool bracketed = host.front() == '[' && host.back() == ']';
   if (bracketed) host = host.substr(1, host.size() - 2);
-  if (!bracketed && host.find(':') != std::string_view::npos) return "an IPv6 host needs brackets";
+  if (!bracketed && host.contains(':')) return "an IPv6 host needs brackets";
   const std::string_view marks = bracketed ? ".-_:%" : ".-_";
-  if (!std::ranges::all_of(host, [marks](char c) {
-        return is_letter_or_digit(c) || marks.find(c) != std::string_view::npos;
-      }))
+  if (!std::ranges::all_of(host,
+                           [marks](char c) { return is_letter_or_digit(c) || marks.contains(c); }))
     return "its host contains an invalid character";
   if (!bracketed && !is_letter_or_digit(host.front()))
     return "its host begins with an invalid character";

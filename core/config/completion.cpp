@@ -30,7 +30,7 @@ std::string zsh_text(std::string_view text) {
   std::string escaped;
   for (const char c :
        text.substr(0, std::min({text.find(". "), text.find("; "), text.find('\n')}))) {
-    if (std::string_view("[]:\\").find(c) != std::string_view::npos) escaped += '\\';
+    if (std::string_view("[]:\\").contains(c)) escaped += '\\';
     escaped += c == '\'' ? "'\\''" : std::string(1, c);
   }
   return escaped;

@@ -80,7 +80,7 @@ class Walk {
 Result<std::string> document_text(std::string_view bytes) {
   auto text = decoded_text(view_bytes(bytes));
   if (!text) return with_prefix("1: ", text.error());
-  if (text->find('\n') == std::string::npos) std::ranges::replace(*text, '\r', '\n');
+  if (!text->contains('\n')) std::ranges::replace(*text, '\r', '\n');
   return document_text_detail::Walk(*std::move(text)).clean();
 }
 

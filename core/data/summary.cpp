@@ -228,7 +228,7 @@ std::vector<std::uint8_t> round_moments(std::uint64_t samples,
 }
 
 Union union_of_magnitudes(std::span<const DataSummary> parts,
-                          std::vector<std::uint8_t> DataSummary::*magnitude, std::size_t e) {
+                          std::vector<std::uint8_t> DataSummary::* magnitude, std::size_t e) {
   Union all;
   for (const DataSummary& part : parts)
     if (part.samples > 0 && e < (part.*magnitude).size() && (part.*magnitude)[e] > 0)
@@ -239,9 +239,9 @@ Union union_of_magnitudes(std::span<const DataSummary> parts,
 
 /// Combines the entries of `mean` and `variance` over all parts. `mean` is NaN for entries without
 /// values.
-void pool_entries(std::span<const DataSummary> parts, std::vector<double> DataSummary::*mean,
-                  std::vector<double> DataSummary::*variance,
-                  std::vector<std::uint8_t> DataSummary::*magnitude, DataSummary& pooled) {
+void pool_entries(std::span<const DataSummary> parts, std::vector<double> DataSummary::* mean,
+                  std::vector<double> DataSummary::* variance,
+                  std::vector<std::uint8_t> DataSummary::* magnitude, DataSummary& pooled) {
   for (std::size_t e = 0; e < (parts[0].*mean).size(); ++e) {
     Union all;
     for (const DataSummary& part : parts)

@@ -107,7 +107,7 @@ Spread spread_of(const DataSummary& board, bool common_scale, const Normalisatio
 
 /// The rows of all boards, weighted, and the variance that they are a part of.
 Spread joined(const std::vector<Spread>& boards) {
-  const auto limit_of = [&](double Spread::*figure) {
+  const auto limit_of = [&](double Spread::* figure) {
     std::vector<double> all(boards.size());
     std::ranges::transform(boards, all.begin(), figure);
     return 4 * median_of(std::move(all), Middle::Lower);

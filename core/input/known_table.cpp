@@ -49,7 +49,7 @@ std::int64_t usual_interval_ms(const std::map<std::int64_t, float>& values) {
 bool is_of_preceding_interval(const std::string& column) {
   constexpr std::array parts{"radiation", "irradiance", "precipitation",      "rain", "showers",
                              "snowfall",  "sunshine",   "evapotranspiration", "gusts"};
-  const auto has = [&](const char* part) { return column.find(part) != std::string::npos; };
+  const auto has = [&](const char* part) { return column.contains(part); };
   return std::ranges::any_of(parts, has) && !has("_instant");
 }
 

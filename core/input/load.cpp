@@ -322,7 +322,7 @@ class DatasetBuilder final : public RowSink {
       starts.resize(std::max(starts.size(), series + 1));
       ++starts[series];
     }
-    for (std::size_t sum = 0; std::size_t & start : starts) sum += std::exchange(start, sum);
+    for (std::size_t sum = 0; std::size_t& start : starts) sum += std::exchange(start, sum);
     for (std::size_t row = 0; row < order.size(); ++row)
       order[starts[rows_.places[row].series]++] = row;
     return order;

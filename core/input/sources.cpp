@@ -96,8 +96,7 @@ class Finder {
     const bool exists = beside && std::ranges::binary_search(*beside, name);
     if (!exists && is_pattern(path)) return add_pattern(path, part);
     const bool versions = format_.has_columns() && (rotated_ || !exists);
-    if (!versions || !add_files(
-                         folder, part, [&](const auto& each) { return each == name; }, name))
+    if (!versions || !add_files(folder, part, [&](const auto& each) { return each == name; }, name))
       add_file(path, part);
     return {};
   }

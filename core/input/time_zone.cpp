@@ -94,8 +94,8 @@ Changes changes_in(ByteView file) {
 
 Result<ZoneOffset> read_time_zone(const std::string& name, const DataFiles& files) {
   // The name comes from a data file, and must not lead out of the folder.
-  const auto file = name.find('.') == std::string::npos ? files.read("/usr/share/zoneinfo/" + name)
-                                                        : Result<Bytes>(Bytes());
+  const auto file =
+      !name.contains('.') ? files.read("/usr/share/zoneinfo/" + name) : Result<Bytes>(Bytes());
   auto changes = time_zone_detail::changes_in(file ? ByteView(*file) : ByteView());
   if (changes.empty())
     return make_error(

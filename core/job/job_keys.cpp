@@ -21,9 +21,8 @@ using config::Value;
 using Keys = config::KeyTable<Job>;
 
 void add_top(Keys& keys) {
-  keys.text(
-          {"name", "Name of the run and of its state file.", "\"fashion-mlp\""},
-          config::name_rule(), [](auto& job) -> auto& { return job.name; })
+  keys.text({"name", "Name of the run and of its state file.", "\"fashion-mlp\""},
+            config::name_rule(), [](auto& job) -> auto& { return job.name; })
       .required = true;
   keys.integer(
       {"seed",
@@ -133,12 +132,11 @@ void add_local(Keys& keys) {
                 .example = "10",
                 .default_text = "10 with vote.feedback = \"rotated\", otherwise 1"}),
       {1, 10000, "steps"}, [](auto& job) -> auto& { return job.training.local_steps; });
-  keys.number(
-      research({.path = "training.local_rate",
-                .description = "Learning rate of the layers with trainable = \"local\".",
-                .example = "0.02",
-                .default_text = "0.02"}),
-      {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
+  keys.number(research({.path = "training.local_rate",
+                        .description = "Learning rate of the layers with trainable = \"local\".",
+                        .example = "0.02",
+                        .default_text = "0.02"}),
+              {0, 1000, "", true}, [](auto& job) -> auto& { return job.training.local_rate; });
 }
 
 /// None is not written, because data.distribution = "equal" says the same.
@@ -166,9 +164,8 @@ Key<Job> feedback_key() {
 }
 
 void add_training(Keys& keys) {
-  keys.integer(
-      {"training.batch", "Batch size: samples per agent and vote."}, {1, 65536, "samples"},
-      [](auto& job) -> auto& { return job.training.batch; });
+  keys.integer({"training.batch", "Batch size: samples per agent and vote."}, {1, 65536, "samples"},
+               [](auto& job) -> auto& { return job.training.batch; });
   keys.integer(
       research({.path = "training.micro_batches",
                 .description = "Number of micro-batches per batch, used to estimate how often a "
@@ -200,10 +197,9 @@ void add_training(Keys& keys) {
                 "Weight of earlier gradients in a vote; not used by rotated votes. A whitened "
                 "run of under 200 rounds has a lower default (docs/voting.md)."}),
       {0, 1, "", false, true}, [](auto& job) -> auto& { return job.training.momentum; });
-  keys.word<ZeroRule>(
-      research({"training.zero", "How to vote when a gradient is exactly 0."}),
-      {{"random", ZeroRule::Random}, {"abstain", ZeroRule::Abstain}},
-      [](auto& job) -> auto& { return job.training.zero; });
+  keys.word<ZeroRule>(research({"training.zero", "How to vote when a gradient is exactly 0."}),
+                      {{"random", ZeroRule::Random}, {"abstain", ZeroRule::Abstain}},
+                      [](auto& job) -> auto& { return job.training.zero; });
   keys.number(
       {.path = "training.weight_decay",
        .description = "Weight decay (L2): each agent adds the parameters, multiplied by this "
@@ -286,15 +282,14 @@ void add_rate(Keys& keys) {
        {"inverse_sqrt", ControllerKind::InverseSqrt},
        {"cosine", ControllerKind::Cosine}},
       [](auto& job) -> auto& { return job.rate.controller; });
-  keys.number(
-      research({.path = "rate.value",
-                .description =
-                    "Learning rate. Required if rate.controller is \"fixed\" or \"cosine\" "
-                    "(where it is the initial rate). With \"inverse_sqrt\", the rate is "
-                    "rate.value / sqrt(stop.rounds), and rate.value defaults to 1.",
-                .example = "0.0003",
-                .omit_default = true}),
-      {1e-12, 1000, ""}, [](auto& job) -> auto& { return job.rate.value; });
+  keys.number(research({.path = "rate.value",
+                        .description =
+                            "Learning rate. Required if rate.controller is \"fixed\" or \"cosine\" "
+                            "(where it is the initial rate). With \"inverse_sqrt\", the rate is "
+                            "rate.value / sqrt(stop.rounds), and rate.value defaults to 1.",
+                        .example = "0.0003",
+                        .omit_default = true}),
+              {1e-12, 1000, ""}, [](auto& job) -> auto& { return job.rate.value; });
   keys.custom(smoothness_key());
   keys.word<Statistic>(
       research({"rate.statistic",
@@ -339,62 +334,52 @@ Key<Job> retrain_share_key() {
 }
 
 void add_round(Keys& keys) {
-  keys.integer(
-      {"round.agents", "Number of agents that must join before the first round."},
-      {1, kAgentsMax, "agents"}, [](auto& job) -> auto& { return job.round.agents; });
-  keys.integer(
-      {"round.quorum",
-       "Minimum number of votes that a round needs in order to close at its deadline."},
-      {1, kAgentsMax, "votes"}, [](auto& job) -> auto& { return job.round.quorum; });
+  keys.integer({"round.agents", "Number of agents that must join before the first round."},
+               {1, kAgentsMax, "agents"}, [](auto& job) -> auto& { return job.round.agents; });
+  keys.integer({"round.quorum",
+                "Minimum number of votes that a round needs in order to close at its deadline."},
+               {1, kAgentsMax, "votes"}, [](auto& job) -> auto& { return job.round.quorum; });
   const auto wait = [&keys](KeyInfo info, const config::NumberRange& range, auto field) {
     keys.number(std::move(info), range, field).may_change = true;
   };
-  wait(
-      {.path = "round.deadline_min_s",
-       .description = "Lower limit of the adaptive deadline of a round. With local steps, the "
-                      "default is multiplied by their number, up to round.deadline_max_s.",
-       .example = "2",
-       .unset_in_sample = true},
-      {0.01, 86400, "s"}, [](auto& job) -> auto& { return job.round.deadline_min; });
-  wait(
-      {"round.deadline_max_s", "Upper limit of the adaptive deadline of a round."},
-      {0.01, 86400, "s"}, [](auto& job) -> auto& { return job.round.deadline_max; });
-  wait(
-      {"round.heartbeat_s", "Interval between heartbeats, with up to 25 % jitter."},
-      {0.01, 3600, "s"}, [](auto& job) -> auto& { return job.round.heartbeat; });
-  wait(
-      {"round.silence_s", "An agent counts as lost if it sends no message for this long."},
-      {0.02, 86400, "s"}, [](auto& job) -> auto& { return job.round.silence; });
-  wait(
-      {"round.rejoin_s",
-       "How long a restarted coordinator waits for the run's agents to reconnect."},
-      {0, 86400, "s"}, [](auto& job) -> auto& { return job.round.rejoin; });
-  wait(
-      {.path = "round.wait_s",
-       .description =
-           "How long a run of `signet-coordinator serve` waits for absent boards and trainers. A "
-           "retraining then fails if too few boards are present. With round.retrain_share = "
-           "\"all\", its rounds together wait as long again (docs/runs.md).",
-       .example = "600",
-       .default_text = "300",
-       .omit_default = true,
-       .to_agents = config::ToAgents::Never},
-      {1, 1e9, "s"}, [](auto& job) -> auto& { return job.round.wait; });
+  wait({.path = "round.deadline_min_s",
+        .description = "Lower limit of the adaptive deadline of a round. With local steps, the "
+                       "default is multiplied by their number, up to round.deadline_max_s.",
+        .example = "2",
+        .unset_in_sample = true},
+       {0.01, 86400, "s"}, [](auto& job) -> auto& { return job.round.deadline_min; });
+  wait({"round.deadline_max_s", "Upper limit of the adaptive deadline of a round."},
+       {0.01, 86400, "s"}, [](auto& job) -> auto& { return job.round.deadline_max; });
+  wait({"round.heartbeat_s", "Interval between heartbeats, with up to 25 % jitter."},
+       {0.01, 3600, "s"}, [](auto& job) -> auto& { return job.round.heartbeat; });
+  wait({"round.silence_s", "An agent counts as lost if it sends no message for this long."},
+       {0.02, 86400, "s"}, [](auto& job) -> auto& { return job.round.silence; });
+  wait({"round.rejoin_s",
+        "How long a restarted coordinator waits for the run's agents to reconnect."},
+       {0, 86400, "s"}, [](auto& job) -> auto& { return job.round.rejoin; });
+  wait({.path = "round.wait_s",
+        .description =
+            "How long a run of `signet-coordinator serve` waits for absent boards and trainers. A "
+            "retraining then fails if too few boards are present. With round.retrain_share = "
+            "\"all\", its rounds together wait as long again (docs/runs.md).",
+        .example = "600",
+        .default_text = "300",
+        .omit_default = true,
+        .to_agents = config::ToAgents::Never},
+       {1, 1e9, "s"}, [](auto& job) -> auto& { return job.round.wait; });
   keys.custom(retrain_share_key()).may_change = true;
-  wait(
-      {.path = "round.withhold_days",
-       .description = "With round.retrain_share = \"all\": once runs have been withheld for so "
-                      "many days, a run of half of the job's boards is offered too. Without it, "
-                      "there is no limit.",
-       .example = "7",
-       .to_agents = config::ToAgents::Never},
-      {0, 100000, "days"}, [](auto& job) -> auto& { return job.round.withhold_days; });
+  wait({.path = "round.withhold_days",
+        .description = "With round.retrain_share = \"all\": once runs have been withheld for so "
+                       "many days, a run of half of the job's boards is offered too. Without it, "
+                       "there is no limit.",
+        .example = "7",
+        .to_agents = config::ToAgents::Never},
+       {0, 100000, "days"}, [](auto& job) -> auto& { return job.round.withhold_days; });
 }
 
 void add_stop(Keys& keys) {
-  keys.integer(
-          {"stop.rounds", "Stop after this number of rounds."}, {1, 1000000000000, "rounds"},
-          [](auto& job) -> auto& { return job.stop.rounds; })
+  keys.integer({"stop.rounds", "Stop after this number of rounds."}, {1, 1000000000000, "rounds"},
+               [](auto& job) -> auto& { return job.stop.rounds; })
       .may_change = true;
   keys.word<bool>(
           {.path = "stop.early",
@@ -406,9 +391,8 @@ void add_stop(Keys& keys) {
            .to_agents = config::ToAgents::Never},
           {{"no", false}, {"yes", true}}, [](auto& job) -> auto& { return job.stop.early; })
       .may_change = true;
-  keys.number(
-          {"stop.target_accuracy", "Stop when the test accuracy reaches this.", "0.9"},
-          {0, 1, "", true}, [](auto& job) -> auto& { return job.stop.target_accuracy; })
+  keys.number({"stop.target_accuracy", "Stop when the test accuracy reaches this.", "0.9"},
+              {0, 1, "", true}, [](auto& job) -> auto& { return job.stop.target_accuracy; })
       .may_change = true;
   keys.integer(
           {"stop.patience",
@@ -417,19 +401,18 @@ void add_stop(Keys& keys) {
            "10"},
           {1, 1000000, "evaluations"}, [](auto& job) -> auto& { return job.stop.patience; })
       .may_change = true;
-  keys.number(
-          {"stop.wall_time_s",
-           "Stop after this much training time, summed across restarts. Time spent waiting for "
-           "enough active agents does not count.",
-           "3600"},
-          {0.001, 1e9, "s"}, [](auto& job) -> auto& { return job.stop.wall_time; })
+  keys.number({"stop.wall_time_s",
+               "Stop after this much training time, summed across restarts. Time spent waiting for "
+               "enough active agents does not count.",
+               "3600"},
+              {0.001, 1e9, "s"}, [](auto& job) -> auto& { return job.stop.wall_time; })
       .may_change = true;
 }
 
 void add_state(Keys& keys) {
-  keys.integer(
-          {"state.snapshot_every", "Rounds between two saved snapshots of all parameters."},
-          {1, 1000000000, "rounds"}, [](auto& job) -> auto& { return job.state.snapshot_every; })
+  keys.integer({"state.snapshot_every", "Rounds between two saved snapshots of all parameters."},
+               {1, 1000000000, "rounds"},
+               [](auto& job) -> auto& { return job.state.snapshot_every; })
       .may_change = true;
   keys.word<Durability>(
           {"state.durability",
@@ -438,10 +421,9 @@ void add_state(Keys& keys) {
           {{"round", Durability::Round}, {"snapshot", Durability::Snapshot}},
           [](auto& job) -> auto& { return job.state.durability; })
       .may_change = true;
-  keys.integer(
-          {"evaluate.every",
-           "Rounds between two evaluations on the test data; 0: only at the end."},
-          {0, 1000000000, "rounds"}, [](auto& job) -> auto& { return job.evaluate.every; })
+  keys.integer({"evaluate.every",
+                "Rounds between two evaluations on the test data; 0: only at the end."},
+               {0, 1000000000, "rounds"}, [](auto& job) -> auto& { return job.evaluate.every; })
       .may_change = true;
   // Must not change during a run, because samples that were used for training cannot evaluate the
   // model.

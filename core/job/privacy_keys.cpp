@@ -83,13 +83,12 @@ std::vector<std::size_t> shape_of(const DataSpec& data) {
 }  // namespace privacy_keys_detail
 
 void add_privacy_keys(config::KeyTable<Job>& keys) {
-  keys.number(
-      {"privacy.epsilon",
-       "Enables differential privacy, with this epsilon for the whole run. A smaller value "
-       "protects "
-       "each sample better, and costs more accuracy.",
-       "3"},
-      {0.05, 100, ""}, [](auto& job) -> auto& { return job.privacy.epsilon; });
+  keys.number({"privacy.epsilon",
+               "Enables differential privacy, with this epsilon for the whole run. A smaller value "
+               "protects "
+               "each sample better, and costs more accuracy.",
+               "3"},
+              {0.05, 100, ""}, [](auto& job) -> auto& { return job.privacy.epsilon; });
   keys.number(
           {"privacy.delta",
            "Probability that the privacy guarantee does not hold. Keep it below 1 / n, where n is "
@@ -97,12 +96,11 @@ void add_privacy_keys(config::KeyTable<Job>& keys) {
            "1e-6"},
           {1e-12, 0.01, ""}, [](auto& job) -> auto& { return job.privacy.delta; })
       .default_text = "1e-5";
-  keys.number(
-          {"privacy.sample_rate",
-           "Fraction of a board's samples that is drawn at random for each vote. Replaces "
-           "training.batch.",
-           "0.01"},
-          {1e-6, 1, ""}, [](auto& job) -> auto& { return job.privacy.sample_rate; })
+  keys.number({"privacy.sample_rate",
+               "Fraction of a board's samples that is drawn at random for each vote. Replaces "
+               "training.batch.",
+               "0.01"},
+              {1e-6, 1, ""}, [](auto& job) -> auto& { return job.privacy.sample_rate; })
       .default_text = "40 / stop.rounds, at most 1";
   config::KeyInfo info{
       "privacy.ranges",

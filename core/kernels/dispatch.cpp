@@ -19,17 +19,17 @@ std::size_t counter_words(std::size_t dimension, std::size_t planes) {
 }
 
 std::span<const Kernels> all_kernels() {
-  static const std::array tables {
+  static const std::array tables{
 #if defined(SIGNET_AVX512_KERNELS)
-    kernels::kAvx512,
+      kernels::kAvx512,
 #endif
 #if defined(SIGNET_AVX2_KERNELS)
-        kernels::kAvx2,
+      kernels::kAvx2,
 #endif
 #if defined(SIGNET_NEON_KERNELS)
-        kernels::kNeon,
+      kernels::kNeon,
 #endif
-        kernels::kPortable,
+      kernels::kPortable,
   };
   return tables;
 }

@@ -41,7 +41,7 @@ bool read_user(std::string_view text, BrokerAddress& into) {
 }  // namespace broker_address_detail
 
 std::string BrokerAddress::text() const {
-  const bool v6 = host.find(':') != std::string::npos;
+  const bool v6 = host.contains(':');
   return (encrypted ? "mqtts://" : "mqtt://") + (v6 ? "[" + host + "]" : host) + ":" +
          std::to_string(port);
 }

@@ -48,12 +48,11 @@ MqttClient::MqttClient(const BrokerAddress& broker, const std::string& id,
     static_cast<MqttClient*>(self)->connected_ = false;
   });
   // Only its log distinguishes this from other errors of TLS.
-  mosquitto_log_callback_set(
-      handle_, [](mosquitto* /*handle*/, void* self, int level, const char* text) {
-        if (level == MOSQ_LOG_ERR &&
-            std::string_view(text).find("host name verification failed") != std::string_view::npos)
-          static_cast<MqttClient*>(self)->wrong_host_ = true;
-      });
+  mosquitto_log_callback_set(handle_, [](mosquitto* /*handle*/, void* self, int level,
+                                         const char* text) {
+    if (level == MOSQ_LOG_ERR && std::string_view(text).contains("host name verification failed"))
+      static_cast<MqttClient*>(self)->wrong_host_ = true;
+  });
 }
 
 void MqttClient::set_subscription_callbacks() {

@@ -36,7 +36,7 @@ struct PredictIo {
   DataFiles files;
   /// Returns false if the reader has closed the output; the command then ends without an error.
   std::function<Result<bool>(std::string_view text)> write;
-  std::function<void(const std::string&text)> warn, fail;
+  std::function<void(const std::string& text)> warn, fail;
   /// The present since 1970, and the offset of the local time. With 0, no forecast counts as old.
   std::int64_t now_ms = 0;
   std::int32_t local_offset_ms = 0;

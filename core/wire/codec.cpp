@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstring>
+#include <utility>
 
 #include "core/base/text.hpp"
 #include "core/data/whitening.hpp"
@@ -121,7 +122,7 @@ Bytes header_of(const Welcome& m) {
 Bytes header_of(const Refuse& m) {
   Builder b;
   const auto text = b.CreateString(m.text);
-  const auto body = fb::CreateRefuse(b, static_cast<std::uint8_t>(m.reason), text, m.round.value,
+  const auto body = fb::CreateRefuse(b, std::to_underlying(m.reason), text, m.round.value,
                                      m.protocol_min, m.protocol_max, m.serving, m.quiet_max_s);
   return wrap<fb::Join>(b, fb::JoinBody::Refuse, body.Union(), fb::JoinIdentifier());
 }
@@ -130,12 +131,12 @@ Bytes header_of(const Vote& m) {
   Builder b;
   const auto reason = m.reason.empty() ? 0 : b.CreateString(m.reason);
   const auto overflows = vector_if_any(b, m.overflows);
-  const auto body = fb::CreateVote(
-      b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
-      static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature), kForRelease011,
-      optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon),
-      optional_of(m.trainer_curvature), m.history.reset.value, m.history.votes,
-      static_cast<std::uint8_t>(m.hindrance));
+  const auto body =
+      fb::CreateVote(b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
+                     static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature),
+                     kForRelease011, optional_of(m.agreement), overflows, m.pattern,
+                     optional_of(m.epsilon), optional_of(m.trainer_curvature),
+                     m.history.reset.value, m.history.votes, std::to_underlying(m.hindrance));
   return wrap<fb::Round>(b, fb::RoundBody::Vote, body.Union(), fb::RoundIdentifier());
 }
 
@@ -214,9 +215,9 @@ Bytes header_of(const Heartbeat& m) {
 Bytes header_of(const Goodbye& m) {
   Builder b;
   const auto text = b.CreateString(m.text);
-  const auto body = fb::CreateGoodbye(b, m.run.value, static_cast<std::uint8_t>(m.reason), text,
+  const auto body = fb::CreateGoodbye(b, m.run.value, std::to_underlying(m.reason), text,
                                       m.round.value, m.digest, m.bytes_sent, m.bytes_received,
-                                      m.best.value, static_cast<std::uint8_t>(m.hindrance));
+                                      m.best.value, std::to_underlying(m.hindrance));
   return wrap<fb::Presence>(b, fb::PresenceBody::Goodbye, body.Union(), fb::PresenceIdentifier());
 }
 

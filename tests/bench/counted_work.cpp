@@ -227,10 +227,7 @@ void prediction() {
 constexpr std::pair<std::string_view, void (*)()> kWorks[] = {
     {"table_vote", [] { vote(table_job(), table_rows(1000)); }},
     {"mlp_vote", [] { vote_on_images(fashion_mlp(), {}); }},
-    {"cnn_vote",
-     [] {
-       vote_on_images(fashion_cnn(), {std::size_t{24} * 24, std::size_t{8} * 8});
-     }},
+    {"cnn_vote", [] { vote_on_images(fashion_cnn(), {std::size_t{24} * 24, std::size_t{8} * 8}); }},
     {"carry_agent", carry_of_agent},
     {"carry_coordinator", carry_of_coordinator},
     {"rotated_agent", rotated_of_agent},

@@ -17,7 +17,7 @@ namespace mca {
     const std::byte* rows[M];                                                     \
     for (int i = 0; i < M; ++i) rows[i] = given[i];                               \
     for (std::size_t at = 0; at < to; at += kWidth) {                             \
-      SIGNET_TURN_BEGINS("vote_" #M, M* kWidth);                                  \
+      SIGNET_TURN_BEGINS("vote_" #M, M * kWidth);                                 \
       Vec planes[planes_for(M)];                                                  \
       vote_column<M>(planes, Column{rows, at});                                   \
       store(into + at, planes[planes_for(M) - 1]);                                \

@@ -47,7 +47,7 @@ inline std::string describe_comparison(std::span<const std::byte> left, const st
 
 template <typename T>
 concept ByteString = std::is_same_v<std::remove_cvref_t<T>, std::vector<std::byte>> ||
-    std::is_same_v<std::remove_cvref_t<T>, std::string>;
+                     std::is_same_v<std::remove_cvref_t<T>, std::string>;
 
 }  // namespace signet::test
 

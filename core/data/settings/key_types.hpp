@@ -25,7 +25,7 @@ template <typename T>
 class Field {
  public:
   template <typename Part>
-  Field(T Part::*member)  // NOLINT: implicit
+  Field(T Part::* member)  // NOLINT: implicit
       : find_([member](DataSpec& data) -> T& {
           const auto parts = std::tie(data, data.series, data.table, data.media, data.media.sound);
           return std::get<Part&>(parts).*member;
@@ -45,14 +45,14 @@ struct Word {
 
   /// The default of the member needs no word.
   template <typename T, typename Part>
-  Word(T Part::*member, const Choices<T>& choices) {
+  Word(T Part::* member, const Choices<T>& choices) {
     for (const auto& choice : choices) words.emplace_back(choice.first);
     const Field<T> field(member);
     choose = [=](DataSpec& data, std::size_t word) { field.in(data) = choices[word].second; };
     chosen = [=](const DataSpec& data) { return words_of<T>({&field.in(data), 1}, choices); };
   }
   template <typename T, typename Part>
-  Word(std::vector<T> Part::*member, const Choices<T>& choices) : is_list(true) {
+  Word(std::vector<T> Part::* member, const Choices<T>& choices) : is_list(true) {
     for (const auto& choice : choices) words.emplace_back(choice.first);
     const Field<std::vector<T>> field(member);
     choose = [=](DataSpec& data, std::size_t word) {

@@ -255,7 +255,7 @@ std::vector<DataKey> make_keys() {
                     {"a file's name without a folder",
                      [](std::string_view text) {
                        return !text.empty() && text.size() <= 255 && text[0] != '.' &&
-                              text != "-" && text.find('/') == std::string_view::npos;
+                              text != "-" && !text.contains('/');
                      }}},
        .formats = {"csv"},
        .since = 5,

@@ -40,7 +40,7 @@ struct DataKey {
 
   /// The path without its first part, such as "gap_s" or "window.rows".
   std::string_view name() const { return path.substr(path.find('.') + 1); }
-  bool is_member() const { return name().find('.') != std::string_view::npos; }
+  bool is_member() const { return name().contains('.'); }
   /// The last part of the path.
   std::string member_name() const { return std::string(path.substr(path.rfind('.') + 1)); }
   /// Empty if the key is no table.

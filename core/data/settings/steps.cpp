@@ -98,7 +98,7 @@ class StepsReader {
 }  // namespace steps_detail
 
 bool names_several_steps(std::string_view text) {
-  return text.find("..") != std::string_view::npos || text.find(',') != std::string_view::npos;
+  return text.contains("..") || text.contains(',');
 }
 
 Status read_steps(std::string_view text, SeriesSpec& series) {

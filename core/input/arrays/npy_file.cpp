@@ -46,7 +46,7 @@ void keep_number(float from, std::int64_t& to) {
   keep_number(static_cast<double>(from), to);
 }
 
-/// IEEE 754 binary16, for which C++20 has no type.
+/// IEEE 754 binary16, for which gcc 12 has no portable type.
 struct Half {
   std::uint16_t bits;
 

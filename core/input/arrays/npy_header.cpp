@@ -74,8 +74,7 @@ class NpyHeaderText {
     auto text = quoted();
     if (!text) return false;
     header.big_endian = text->starts_with('>');
-    if (!text->empty() && std::string_view("<>|=").find((*text)[0]) != std::string_view::npos)
-      text->remove_prefix(1);
+    if (!text->empty() && std::string_view("<>|=").contains((*text)[0])) text->remove_prefix(1);
     header.type = *text;
     return true;
   }

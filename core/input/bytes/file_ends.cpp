@@ -12,7 +12,7 @@ constexpr std::size_t kHeadBytesMax = std::size_t{1} << 18, kEndsBytesMax = 16 *
 
 /// Erases whole lines between the first and the last ones. Returns their place and length.
 std::pair<std::size_t, std::size_t> erase_middle(std::string& text, std::size_t lines) {
-  const char end = text.find('\n') != std::string::npos ? '\n' : '\r';
+  const char end = text.contains('\n') ? '\n' : '\r';
   std::size_t head = 0, tail = text.size();
   for (std::size_t i = 0; i < lines && head < kHeadBytesMax; ++i)
     if (head = text.find(end, head) + 1; head == 0) return {};

@@ -46,8 +46,7 @@ bool are_digits(std::string_view text) {
 /// The digits of a text such as "2024-05" or "2024-05-31T10:00"; "" if it is no date.
 std::string digits_of_date(std::string text) {
   if (!text.starts_with("20") || !are_digits(text.substr(0, 4))) return "";
-  std::erase_if(text,
-                [](char c) { return std::string_view("-_.:T").find(c) != std::string::npos; });
+  std::erase_if(text, [](char c) { return std::string_view("-_.:T").contains(c); });
   if (text.size() < 6 || !are_digits(text)) return "";
   const std::string month = text.substr(4, 2);
   return month >= "01" && month <= "12" ? text : "";

@@ -198,8 +198,7 @@ class ResampleStep final : public RowFilter {
           i < columns_.size() ? columns_[i] : spec().target_columns[i - columns_.size()];
       auto& [value, since_ms] = series.states[i];
       // Each word of a category has an input, which is 0 while other words come and go.
-      if (std::exchange(value, values_[i]) != values_[i] ||
-          (value == 0 && name.find('=') != std::string::npos))
+      if (std::exchange(value, values_[i]) != values_[i] || (value == 0 && name.contains('=')))
         since_ms = ms;
       if (ms - since_ms > kWeekMs) reading().found.unchanged_states.insert(name);
       if (std::isnan(value) && std::ranges::count(of_time_, i) == 0)

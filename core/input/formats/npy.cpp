@@ -173,8 +173,7 @@ Status read_npy(Reading& reading, const Source& source, ByteStream& bytes, RowSi
 bool is_npy(std::string_view start) {
   // Spreadsheets are ZIP archives, too.
   return start.starts_with("\x93NUMPY") ||
-         (start.starts_with("PK\x03\x04") &&
-          start.substr(0, 300).find(".npy") != std::string_view::npos);
+         (start.starts_with("PK\x03\x04") && start.substr(0, 300).contains(".npy"));
 }
 
 }  // namespace

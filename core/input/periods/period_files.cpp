@@ -45,7 +45,7 @@ bool is_misnamed_period_file(const std::string& name) {
 
 std::string period_table_of_file(const std::string& path) {
   std::string name = without_gz(name_part(path));
-  if (const std::string log = unrotated(name); log.find('.') != std::string::npos) name = log;
+  if (const std::string log = unrotated(name); log.contains('.')) name = log;
   return folder_part(path) + name.substr(0, name.rfind('.')) +
          std::string(period_files_detail::kEnding);
 }

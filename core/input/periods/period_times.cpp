@@ -42,8 +42,7 @@ Result<WrittenTime> parse_period_time(std::string_view text, DateOrder order) {
   constexpr std::string_view kExample = "write it like 2026-03-04 14:05";
   const auto time = time_in({text}, {0}, order);
   // parse_time() would take the start of "A to B".
-  if (!time || text.find(" to ") != std::string_view::npos)
-    return wrong_time(text, "is not a time", kExample);
+  if (!time || text.contains(" to ")) return wrong_time(text, "is not a time", kExample);
   if (!time->has_date) return wrong_time(text, "has no date", kExample);
   if (parse_number(text) && text.find_first_of("eE") != std::string_view::npos)
     return wrong_time(text, "is a rounded number", "write all digits of the Unix time");

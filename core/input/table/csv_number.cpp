@@ -87,7 +87,7 @@ std::optional<std::string> with_point(const std::string& text) {
   const std::size_t end = decimal == '\0' ? text.size() : text.find(decimal);
   std::string whole = text.substr(sign, end - sign);
   for (const char group : {',', '.', ' ', '\''}) {
-    if (whole.find(group) == std::string::npos) continue;
+    if (!whole.contains(group)) continue;
     if (!is_grouped(whole, group)) return std::nullopt;
     std::erase(whole, group);
   }
@@ -207,7 +207,7 @@ std::optional<Quantity> split_unit(std::string_view text) {
   const bool begins =
       (first >= 'a' && first <= 'z') || first == '%' || static_cast<unsigned char>(first) > 127;
   const bool is_exponent = equals_any_case(unit, "e") || (first == 'e' && parse_plain(text));
-  if (!begins || is_exponent || (first != '%' && unit.find(' ') != std::string_view::npos) ||
+  if (!begins || is_exponent || (first != '%' && unit.contains(' ')) ||
       !parse_number(quantity.number))
     return std::nullopt;
   return quantity;
@@ -337,7 +337,7 @@ std::optional<Error> NumberForms::ambiguity(const std::string& file) const {
     return "because of " + quoted_text(other.text) + " in line " + std::to_string(other.line);
   };
   for (const auto& [column, seen] : assumed_) {
-    const auto& other = seen.text.find(',') != std::string::npos ? point_ : comma_;
+    const auto& other = seen.text.contains(',') ? point_ : comma_;
     if (other && (!thousands_.contains(column) || (point_ && comma_)))
       return error(seen, beside(*other));
   }
@@ -367,12 +367,11 @@ bool looks_like_time(std::string_view text) {
   const DigitGroups groups = groups_of(text);
   const auto& [first, second, third] = groups.lengths;
   if (groups.ends[0] == ':') return first <= 2 && second == 2;
-  const bool date = groups.ends[0] == groups.ends[1] &&
-                    std::string_view("-/.").find(groups.ends[0]) != std::string_view::npos;
+  const bool date =
+      groups.ends[0] == groups.ends[1] && std::string_view("-/.").contains(groups.ends[0]);
   const bool year_first = first == 4 && second <= 2 && third >= 1 && third <= 2;
   const bool year_last = first <= 2 && second <= 2 && (third == 2 || third == 4);
-  const bool ends = groups.rest.empty() ||
-                    std::string_view("T ,_").find(groups.rest[0]) != std::string_view::npos;
+  const bool ends = groups.rest.empty() || std::string_view("T ,_").contains(groups.rest[0]);
   return date && second > 0 && ends && (year_first || year_last);
 }
 

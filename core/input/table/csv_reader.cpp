@@ -54,9 +54,8 @@ char find_separator(std::string_view text) {
   char found = comma != std::string_view::npos && begins_milliseconds(text, comma) ? '\t' : ',';
   std::size_t best = 0;
   for (const char separator : {'\t', ';', ',', '|'})
-    if (const std::size_t lines = text.find(separator) == std::string_view::npos
-                                      ? 0
-                                      : lines_separated_by(separator, text);
+    if (const std::size_t lines =
+            !text.contains(separator) ? 0 : lines_separated_by(separator, text);
         lines > best) {
       best = lines;
       found = separator;
@@ -171,7 +170,7 @@ CsvReader::Split CsvReader::split_at_spaces(CsvRecord& record, std::size_t& at,
     const std::size_t first = std::exchange(at, text.find_first_of(" \t\r\n", at));
     const std::string_view field = text.substr(first, at - first);
     const bool is_time = joins_times_ && looks_like_time(field.substr(field[0] == '[' ? 1 : 0));
-    const bool has_clock = is_time && field.find(':') != std::string_view::npos;
+    const bool has_clock = is_time && field.contains(':');
     if (before != std::string::npos && (has_clock || text[before] == '#')) {
       record.fields.back() = text.substr(before, at - before);
       continue;

@@ -384,7 +384,7 @@ Result<TableStart> CsvTable::find_start() {
     if (!taken) return taken.error();
     return start;
   }
-  if (lines_.empty() && first_problem_ && text_.find("{\"") != std::string::npos)
+  if (lines_.empty() && first_problem_ && text_.contains("{\""))
     return with_remedy(without_remedy(*first_problem_),
                        "if the file holds one JSON object per line, remove the text before each "
                        "object (an MQTT topic may stay)");

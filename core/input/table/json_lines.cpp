@@ -271,7 +271,7 @@ std::optional<Error> JsonLines::take_message() {
   for (const auto& [key, value] : values) {
     if (message_.has_time || message_.topic.empty()) break;
     const std::string name = key.substr(std::min(key.size(), kPayload.size() + 1));
-    if (name.find('.') != std::string::npos || !is_time_of_message(name, value)) continue;
+    if (name.contains('.') || !is_time_of_message(name, value)) continue;
     message_.has_time = true;
     stored = store("time", value);
   }

@@ -31,7 +31,7 @@ std::optional<OtherKind> other_kind_of_file(std::string_view text) {
 
 std::optional<OtherKind> other_kind_of_export(std::string_view text) {
   const auto has = [&](std::string_view key) {
-    return text.starts_with('{') && text.find(key) != std::string_view::npos;
+    return text.starts_with('{') && text.contains(key);
   };
   if (has(R"("protected")") && has(R"("interval_ms")"))
     return OtherKind{"a recording in Edge Impulse's JSON",
@@ -44,8 +44,7 @@ std::optional<OtherKind> other_kind_of_export(std::string_view text) {
   const std::string line(text.substr(0, text.find_first_of("\r\n")));
   const std::size_t time = line.find_last_not_of("0123456789");
   if (time != std::string::npos && line[time] == ' ' && line.size() - time > 10 &&
-      line.find('{') == std::string::npos && line.find('=', line.find(' ')) != std::string::npos &&
-      line[0] != '#')
+      !line.contains('{') && line.find('=', line.find(' ')) != std::string::npos && line[0] != '#')
     return OtherKind{
         "in InfluxDB's line protocol",
         "export the data from InfluxDB as CSV, or let Telegraf write data_format = \"json\""};

@@ -63,8 +63,7 @@ bool names_time(const std::string& name) {
   constexpr std::array parts = {"time", "date", "stamp", "epoch", "unix", "zeit", "datum", "fecha"};
   const std::string lower = lower_case(name);
   return lower == "t" || lower == "ts" || lower == "utc" || lower.ends_with("_ts") ||
-         std::ranges::any_of(
-             parts, [&](const char* part) { return lower.find(part) != std::string::npos; });
+         std::ranges::any_of(parts, [&](const char* part) { return lower.contains(part); });
 }
 
 bool names_time_of_day(const std::string& name) {

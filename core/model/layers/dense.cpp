@@ -138,10 +138,7 @@ constinit const LayerType kDenseLayer = {
     .sizes = kDenseKeys,
     .has_parameters = true,
     .make = make_dense,
-    .onnx =
-        [](const LayerSpec&) {
-          return OnnxOperator{"Gemm", {{"transB", {1}, false}}};
-        },
+    .onnx = [](const LayerSpec&) { return OnnxOperator{"Gemm", {{"transB", {1}, false}}}; },
 };
 
 }  // namespace signet

@@ -29,10 +29,7 @@ MadeLayer make_flatten(const LayerSpec&, const Shape& input, std::size_t) {
 constinit const LayerType kFlattenLayer = {
     .meaning = "{channels, height, width} becomes {features}",
     .make = make_flatten,
-    .onnx =
-        [](const LayerSpec&) {
-          return OnnxOperator{"Flatten", {{"axis", {1}, false}}};
-        },
+    .onnx = [](const LayerSpec&) { return OnnxOperator{"Flatten", {{"axis", {1}, false}}}; },
 };
 
 }  // namespace signet

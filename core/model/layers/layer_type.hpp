@@ -27,13 +27,13 @@ struct HeightWidth {
 struct SizeKey {
   const char* name;
   const char* meaning;
-  std::size_t LayerSpec::*field;
+  std::size_t LayerSpec::* field;
   std::uint32_t low, high;
   const char* unit;
   /// Describes the default, for which the field is 0. Null if the key is required.
   const char* otherwise = nullptr;
   /// Set if the key also accepts a list [height, width].
-  std::optional<std::size_t> LayerSpec::*height = nullptr;
+  std::optional<std::size_t> LayerSpec::* height = nullptr;
   /// The value with its default filled in, for model files. Null: the field itself.
   HeightWidth (*resolved)(const LayerSpec&) = nullptr;
 };
@@ -42,7 +42,7 @@ struct SizeKey {
 struct FractionKey {
   const char* name;
   const char* meaning;
-  double LayerSpec::*field;
+  double LayerSpec::* field;
 };
 
 struct OnnxAttribute {

@@ -18,10 +18,10 @@ extern const ProductLevel kProductsAvx2, kProductsAvx512;
 std::span<const ProductLevel> product_levels() {
   static const std::array levels = {
 #if defined(SIGNET_PRODUCT_LEVELS)
-    kProductsAvx512,
-    kProductsAvx2,
+      kProductsAvx512,
+      kProductsAvx2,
 #endif
-    kProductsBaseline,
+      kProductsBaseline,
   };
   return levels;
 }

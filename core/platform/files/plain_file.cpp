@@ -71,7 +71,7 @@ Error PlainFile::failed(const char* action) const {
 }
 
 Result<std::uint64_t> PlainFile::size() const {
-  struct stat about {};
+  struct stat about{};
   if (::fstat(fd_, &about) != 0) return failed("its size cannot be read");
   return static_cast<std::uint64_t>(about.st_size);
 }

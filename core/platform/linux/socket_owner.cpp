@@ -24,7 +24,7 @@ std::optional<inet_diag_msg> entry_of(const TcpEnd& own, const TcpEnd& other) {
   request.header.nlmsg_len = sizeof request;
   request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
   request.header.nlmsg_flags = NLM_F_REQUEST;
-  const int family = own.address.find(':') == std::string::npos ? AF_INET : AF_INET6;
+  const int family = own.address.contains(':') ? AF_INET6 : AF_INET;
   request.body.sdiag_family = static_cast<std::uint8_t>(family);
   request.body.sdiag_protocol = IPPROTO_TCP;
   inet_diag_sockid& id = request.body.id;

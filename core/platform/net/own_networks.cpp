@@ -54,7 +54,7 @@ OwnNetwork network_of(const ifaddrs& interface) {
 std::optional<IpAddress> parse_ip_address(std::string host) {
   std::erase_if(host, [](char c) { return c == '[' || c == ']'; });
   host = host.substr(0, host.find('%'));
-  if (host.find(':') == std::string::npos) host.insert(0, "::ffff:");
+  if (!host.contains(':')) host.insert(0, "::ffff:");
   // Otherwise a name such as "cafe" would be the last group of an address.
   if (host.starts_with("::ffff:") && host.find_first_of(".:", 7) == std::string::npos)
     return std::nullopt;

@@ -31,7 +31,7 @@ std::string digits_of(const addrinfo& address) {
   ::getnameinfo(address.ai_addr, address.ai_addrlen, text.data(), text.size(), nullptr, 0,
                 NI_NUMERICHOST);
   const std::string digits = text.data();
-  return digits.find(':') == std::string::npos ? digits : "[" + digits + "]";
+  return digits.contains(':') ? "[" + digits + "]" : digits;
 }
 
 /// 0 or the errno of connecting.

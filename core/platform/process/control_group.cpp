@@ -34,7 +34,7 @@ std::optional<std::string> group_of_version_1(const std::string& groups) {
   for (std::string line; std::getline(lines, line);) {
     const std::size_t first = line.find(':') + 1, end = line.find(':', first);
     if (end != std::string::npos &&
-        ("," + line.substr(first, end - first) + ",").find(",memory,") != std::string::npos)
+        ("," + line.substr(first, end - first) + ",").contains(",memory,"))
       return line.substr(end + 1);
   }
   return std::nullopt;
@@ -73,7 +73,7 @@ bool is_disabled(const std::string& root, const std::vector<Mount>& mounts) {
   const auto unified = std::ranges::find(mounts, "cgroup2", &Mount::type);
   const std::string controllers =
       unified == mounts.end() ? "" : text_in(root + unified->point + "/cgroup.controllers");
-  return !controllers.empty() && controllers.find("memory") == std::string::npos;
+  return !controllers.empty() && !controllers.contains("memory");
 }
 
 }  // namespace control_group_detail

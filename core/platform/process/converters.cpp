@@ -37,7 +37,7 @@ void use_converters_of_archive() {
   const auto folder = variable(kConvertersVariable);
   if (!folder) return;
   ::unsetenv(kConvertersVariable);
-  if (folder->find(':') == std::string::npos) return fix_search_path(*folder);
+  if (!folder->contains(':')) return fix_search_path(*folder);
   // The C library splits the path at colons, but completes a relative one after that. If this
   // fails, the error for an encoding says that the system cannot convert it.
   const int here = ::open(".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);

@@ -69,7 +69,7 @@ SupervisedProgram::Ending SupervisedProgram::run_once() {
   const ProcessEnding ending = process->ending();
   const std::string& last = process->last_error();
   // The shell names the signal that ended a command, and only its text shows that.
-  return {ending, ending.text.find(last) != std::string::npos ? "" : ": " + last};
+  return {ending, ending.text.contains(last) ? "" : ": " + last};
 }
 
 void SupervisedProgram::wait(Duration time) const {

@@ -68,7 +68,9 @@ TEST_CASE("a fleet file is one coordinator's at a time", "[coordinator][enrolmen
 TEST_CASE("other files are refused as fleet files and not changed", "[coordinator][enrolment]") {
   const TemporaryFolder folder;
   const std::string state = folder / "run.signet";
-  { REQUIRE(Store::open(state, Durability::Round)); }
+  {
+    REQUIRE(Store::open(state, Durability::Round));
+  }
   const auto other = open_fleet_file(state);
   REQUIRE_FALSE(other);
   CHECK(other.error().kind == ErrorKind::Mismatch);

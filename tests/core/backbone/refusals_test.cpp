@@ -54,16 +54,13 @@ TEST_CASE("unsupported forms of operators are refused", "[core][backbone]") {
   node("only the input picture may be transposed", "Transpose", {{"perm", Sizes{0, 1, 3, 2}}});
   node("pads as large as its kernel", "MaxPool",
        {{"kernel_shape", Sizes{2, 2}}, {"pads", Sizes{2, 0, 0, 0}}});
-  check_refusal("does not have two inputs", [](auto& net) {
-    net.node("Sum", {"picture", "picture", "picture"});
-  });
-  check_refusal("differ between pixels", [](auto& net) {
-    net.node("Add", {"picture", net.random({3}, 0, 1)});
-  });
+  check_refusal("does not have two inputs",
+                [](auto& net) { net.node("Sum", {"picture", "picture", "picture"}); });
+  check_refusal("differ between pixels",
+                [](auto& net) { net.node("Add", {"picture", net.random({3}, 0, 1)}); });
   check_refusal("not float32", [](auto& net) { net.node("Add", {"picture", net.integers({1})}); });
-  check_refusal("different channels", [](auto& net) {
-    net.node("Add", {"picture", net.conv("picture", {4, 3, 1, 1})});
-  });
+  check_refusal("different channels",
+                [](auto& net) { net.node("Add", {"picture", net.conv("picture", {4, 3, 1, 1})}); });
   MadeNetwork last({1, 3, 8, 3});
   last.node("Transpose", {last.node("Mul", {"picture", last.random({3, 1, 1}, 1, 2)})},
             {{"perm", Sizes{0, 3, 1, 2}}});
@@ -80,12 +77,10 @@ TEST_CASE("a damaged backbone is refused", "[core][backbone]") {
     CHECK(refusal(to_bytes(ByteView(whole).first(size))).starts_with("is damaged, incomplete or"));
   // A length of 3 GiB, which is negative as a difference of 32-bit pointers.
   CHECK(refusal(to_bytes(view_bytes("\x3a\x80\x80\x80\x80\x0c...."))).starts_with("is damaged"));
-  check_refusal("not finite; the file is damaged", [](auto& net) {
-    net.node("Mul", {"picture", net.constant({}, {std::nan("")})});
-  });
-  check_refusal("does not match their shape", [](auto& net) {
-    net.node("Conv", {"picture", net.constant({9, 3, 1, 1}, {1})});
-  });
+  check_refusal("not finite; the file is damaged",
+                [](auto& net) { net.node("Mul", {"picture", net.constant({}, {std::nan("")})}); });
+  check_refusal("does not match their shape",
+                [](auto& net) { net.node("Conv", {"picture", net.constant({9, 3, 1, 1}, {1})}); });
   check_refusal("not a feature map", [](auto& net) { net.node("Relu", {"value0"}); });
 }
 
@@ -104,9 +99,8 @@ TEST_CASE("a backbone that needs too much is refused", "[core][backbone]") {
   check_refusal("needs more than 256 MiB for pictures of 2048 x 2048", conv({64, 3, 1, 1}), 2048);
   check_refusal("more than 50 billion multiplications", conv({8, 3, 64, 64}), 1024);
   check_refusal("give a larger size in model.backbone_input", conv({4, 3, 9, 9}));
-  check_refusal("output sizes do not match", [](auto& net) {
-    net.node("Add", {"picture", net.conv("picture", {3, 3, 3, 3})});
-  });
+  check_refusal("output sizes do not match",
+                [](auto& net) { net.node("Add", {"picture", net.conv("picture", {3, 3, 3, 3})}); });
 }
 
 }  // namespace backbone_refusals_test

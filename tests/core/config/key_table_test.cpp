@@ -31,30 +31,24 @@ const KeyTable<Pot>& pot_keys() {
     KeyTable<Pot> table("A pot.", "`pot --help` shows every key",
                         {{"", ""}, {"soil", "What is in it."}});
     table
-        .text(
-            {"owner", "Whose it is.", "\"ann\""}, name_rule(),
-            [](auto& pot) -> auto& { return pot.owner; })
+        .text({"owner", "Whose it is.", "\"ann\""}, name_rule(),
+              [](auto& pot) -> auto& { return pot.owner; })
         .required = true;
-    table.integer(
-        {"soil.plants", "How many."}, {1, 9, "plants"},
-        [](auto& pot) -> auto& { return pot.plants; });
-    table.number(
-        {"soil.fill", "How full."}, {0, 1, "", true, true},
-        [](auto& pot) -> auto& { return pot.fill; });
+    table.integer({"soil.plants", "How many."}, {1, 9, "plants"},
+                  [](auto& pot) -> auto& { return pot.plants; });
+    table.number({"soil.fill", "How full."}, {0, 1, "", true, true},
+                 [](auto& pot) -> auto& { return pot.fill; });
     table
-        .number(
-            {"soil.pause_s", "How long it rests."}, {0, 60, "s"},
-            [](auto& pot) -> auto& { return pot.pause; })
+        .number({"soil.pause_s", "How long it rests."}, {0, 60, "s"},
+                [](auto& pot) -> auto& { return pot.pause; })
         .may_change = true;
-    table.word<Colour>(
-        {"soil.colour", "Its colour."}, {{"red", Colour::Red}, {"green", Colour::Green}},
-        [](auto& pot) -> auto& { return pot.colour; });
-    table.texts(
-        {"soil.herbs", "What grows.", "[\"thyme\"]"}, {"a word", nullptr},
-        [](auto& pot) -> auto& { return pot.herbs; });
-    table.integer(
-        {"soil.limit", "Most leaves.", "7"}, {1, 100, "leaves"},
-        [](auto& pot) -> auto& { return pot.limit; });
+    table.word<Colour>({"soil.colour", "Its colour."},
+                       {{"red", Colour::Red}, {"green", Colour::Green}},
+                       [](auto& pot) -> auto& { return pot.colour; });
+    table.texts({"soil.herbs", "What grows.", "[\"thyme\"]"}, {"a word", nullptr},
+                [](auto& pot) -> auto& { return pot.herbs; });
+    table.integer({"soil.limit", "Most leaves.", "7"}, {1, 100, "leaves"},
+                  [](auto& pot) -> auto& { return pot.limit; });
     return table;
   }();
   return keys;

@@ -231,7 +231,7 @@ TEST_CASE("numbers without meaning are refused", "[core][wire]") {
   const float infinity = std::numeric_limits<float>::infinity();
   auto messages = test::sample_messages();
   for (const float bad : {nan, infinity}) {
-    for (float Vote::*field : {&Vote::loss, &Vote::local, &Vote::cross}) {
+    for (float Vote::* field : {&Vote::loss, &Vote::local, &Vote::cross}) {
       auto vote = std::get<Vote>(messages[4]);
       vote.*field = bad;
       CHECK_FALSE(through(vote));

@@ -251,20 +251,11 @@ TEST_CASE("a baseline refuses settings that its method does not support", "[flee
   CHECK(contains(error(Method::Sgd, [](Spec& s) { s.liars.share = 0.3; }), local));
   CHECK(contains(error(Method::Adam, [](Spec& s) { s.presence.share = 0.3; }), local));
   CHECK(contains(error(Method::Sgd, [](Spec& s) { s.combine = Combine::Median; }), local));
-  CHECK(contains(error(Method::FedAvg,
-                       [](Spec& s) {
-                         s.liars = {0.3, LieKind::Boast};
-                       }),
+  CHECK(contains(error(Method::FedAvg, [](Spec& s) { s.liars = {0.3, LieKind::Boast}; }),
                  "boast needs held-out samples"));
-  CHECK(contains(error(Method::Sgd,
-                       [](Spec& s) {
-                         s.batches = {1, 2, 3};
-                       }),
+  CHECK(contains(error(Method::Sgd, [](Spec& s) { s.batches = {1, 2, 3}; }),
                  "3 batch sizes for 4 agents"));
-  CHECK(contains(error(Method::Sgd,
-                       [](Spec& s) {
-                         s.batches = {1, 2, 3, 0};
-                       }),
+  CHECK(contains(error(Method::Sgd, [](Spec& s) { s.batches = {1, 2, 3, 0}; }),
                  "at least one sample"));
 }
 

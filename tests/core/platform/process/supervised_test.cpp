@@ -92,8 +92,7 @@ TEST_CASE("a supervised program that fails says how, and is given up", "[core][p
 }
 
 TEST_CASE("a signal that ends a supervised program is named", "[core][platform]") {
-  const SupervisedProgram program(
-      {.text = "sh -c 'kill -KILL $$'"}, [] {}, kQuick);
+  const SupervisedProgram program({.text = "sh -c 'kill -KILL $$'"}, [] {}, kQuick);
   REQUIRE(eventually([&] { return problem_of(program).gave_up; }));
   CHECK(problem_of(program).text == "failed 4 times in a row, with signal 9 (Killed)");
 }

@@ -288,7 +288,9 @@ TEST_CASE("a board without an answer, or with one from another server, gets an e
 TEST_CASE("a coordinator's addresses are tried in turn", "[core][platform][transport]") {
   const auto coordinator = open_coordinator();
   std::string unused;
-  { unused = open_coordinator()->agent_endpoint(); }
+  {
+    unused = open_coordinator()->agent_endpoint();
+  }
   const auto agent = open_agent(unused + ", " + coordinator->agent_endpoint());
   Received got;
   bool sent = false;
