@@ -212,8 +212,8 @@ TEST_CASE("an agent whose weight changes often is logged rarely", "[coordinator]
   }
   CHECK(told >= 2);
   const VerdictCounts& verdicts = fixture.member(kLiar).verdicts;
-  CHECK(told == std::bit_width(verdicts.of(VoteVerdict::Random)) +
-                    std::bit_width(verdicts.of(VoteVerdict::Reversed)));
+  CHECK(told == static_cast<std::size_t>(std::bit_width(verdicts.of(VoteVerdict::Random)) +
+                                         std::bit_width(verdicts.of(VoteVerdict::Reversed))));
 }
 
 TEST_CASE("RoundMachine refuses a saved memory of rates and weights that is cut off",
