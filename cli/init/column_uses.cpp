@@ -120,15 +120,9 @@ bool has_unfit_name(const SurveyedColumn& column) {
 
 /// The rows outside the most frequent class, which limit what a classifier can learn.
 std::size_t minority_rows(const SurveyedColumn& label) {
-  const std::vector<double> values = label.sorted_values();
-  std::size_t most = 0;
-  for (auto at = values.begin(); at != values.end();) {
-    const auto next = std::upper_bound(at, values.end(), *at);
-    most = std::max(most, static_cast<std::size_t>(next - at));
-    at = next;
-  }
+  const std::size_t all = label.known_values().size(), most = label.most_equal_values();
   // A board with one class says nothing about the others.
-  return most < values.size() ? values.size() - most : values.size();
+  return most < all ? all - most : all;
 }
 
 /// "" if the column can be an input. `rows` is the number of those that the model learns from.

@@ -151,12 +151,24 @@ class TableDrafter {
       draft_.loss = LossKind::Reconstruction;
     } else {
       draft_.name = names(ColumnUse::Target).front();
-      draft_.loss = command_.forecasts() ? LossKind::MeanAbsoluteError : LossKind::MeanSquaredError;
+      draft_.loss = loss_of_targets();
       draft_.rounds =
           command_.forecasts() && !command_.forecast.is_curve() ? kForecastRounds : kTargetRounds;
       add("targets", toml_list(names(ColumnUse::Target)));
     }
     if (command_.forecasts()) add_forecast(command_.forecast);
+  }
+
+  /// The squared loss lets a few spoiled rows outweigh all others. But the absolute loss predicts
+  /// the median, which is useless for a target that is mostly at rest, such as rain.
+  LossKind loss_of_targets() const {
+    const auto mostly_rests = [this](std::size_t i) {
+      const SurveyedColumn& target = survey_.columns[i];
+      return 3 * target.most_equal_values() > 2 * target.known_values().size();
+    };
+    return !command_.forecasts() && std::ranges::any_of(uses_.with(ColumnUse::Target), mostly_rests)
+               ? LossKind::MeanSquaredError
+               : LossKind::MeanAbsoluteError;
   }
 
   void add_forecast(const SeriesSpec& forecast) {

@@ -323,6 +323,17 @@ std::size_t SurveyedColumn::different_values() const {
   return different.size();
 }
 
+std::size_t SurveyedColumn::most_equal_values() const {
+  const std::vector<double> sorted = sorted_values();
+  std::size_t most = 0;
+  for (auto at = sorted.begin(); at != sorted.end();) {
+    const auto next = std::upper_bound(at, sorted.end(), *at);
+    most = std::max(most, static_cast<std::size_t>(next - at));
+    at = next;
+  }
+  return most;
+}
+
 std::vector<std::string> TableSurvey::names() const {
   std::vector<std::string> all;
   all.reserve(columns.size());

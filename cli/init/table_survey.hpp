@@ -38,6 +38,8 @@ struct SurveyedColumn {
   /// The same in ascending order.
   std::vector<double> sorted_values() const;
   std::size_t different_values() const;
+  /// The number of rows with the most frequent value.
+  std::size_t most_equal_values() const;
 };
 
 /// The first rows of each board's tables: together about a million cells, and at most 64 MB.

@@ -86,6 +86,25 @@ class Init(Workbench):
             self.init("a.csv", *arguments)
             self.assertEqual([line.split("'")[1] for line in self.log.splitlines() if "answer away" in line], named)
 
+    def test_a_regression_has_the_absolute_loss_unless_a_target_is_mostly_at_rest(self) -> None:
+        def loss(resting: int, rest: float, *task: str) -> str:
+            """The last 300 rows have no rain, and must not count."""
+            rain = [rest] * resting + [self.noisy(30, 3) for _ in range(300 - resting)]
+            self.draw.shuffle(rain)
+            self.write_table("a.csv", ["cloud", "wind", "rain"],
+                             ([self.noisy(0), self.noisy(5), value] for value in rain + [""] * 300))
+            name: str = self.init("a.csv", *task)["model"]["loss"]
+            self.assertRegex((self.folder / "job.toml").read_text(), r"\nloss = .*# .*suits totals")
+            return name
+
+        for rest in 0, 21.5:
+            self.assertEqual(loss(200, rest, "--target", "rain"), "mean_absolute_error")
+            self.assertEqual(loss(201, rest, "--target", "rain"), "mean_squared_error")
+        self.assertEqual(loss(0, 0, "--target", "rain", "--metered"), "mean_absolute_error")
+        self.assertEqual(loss(280, 0, "--target", "wind"), "mean_absolute_error")
+        self.assertEqual(loss(280, 0, "--target", "wind,rain"), "mean_squared_error")
+        self.assertEqual(loss(280, 0, "--forecast", "rain", "--ahead", "1"), "mean_absolute_error")
+
     def test_a_forecast_warns_of_a_shifted_copy_only(self) -> None:
         load = [self.noisy(10 + 3 * math.sin(i * math.pi / 12), 0.5) for i in range(3006)]
         self.write_table("a.csv", ["time", "kw", "watts", "later"],
