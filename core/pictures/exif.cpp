@@ -43,12 +43,16 @@ bool has_at(ByteView bytes, std::size_t place, std::string_view text) {
 
 }  // namespace
 
-Orientation jpeg_orientation(ByteView file) {
+bool is_exif_segment(ByteView segment) {
+  return has_at(segment, 0, kExifName);
+}
+
+Orientation segment_orientation(ByteView segment) {
   const std::unique_ptr<ExifData, void (*)(ExifData*)> data(exif_data_new(), exif_data_unref);
   if (!data) throw std::bad_alloc();
   exif_data_unset_option(data.get(), EXIF_DATA_OPTION_FOLLOW_SPECIFICATION);  // It adds entries.
-  exif_data_load_data(data.get(), reinterpret_cast<const unsigned char*>(file.data()),
-                      static_cast<unsigned>(std::min<std::size_t>(file.size(), INT_MAX)));
+  exif_data_load_data(data.get(), reinterpret_cast<const unsigned char*>(segment.data()),
+                      static_cast<unsigned>(std::min<std::size_t>(segment.size(), INT_MAX)));
   const ExifEntry* entry = exif_content_get_entry(data->ifd[EXIF_IFD_0], EXIF_TAG_ORIENTATION);
   if (entry == nullptr || entry->data == nullptr || entry->size < 2) return {};
   const int number = exif_get_short(entry->data, exif_data_get_byte_order(data.get()));
@@ -56,8 +60,7 @@ Orientation jpeg_orientation(ByteView file) {
 }
 
 Orientation exif_orientation(ByteView exif) {
-  // libexif also takes the segment of a JPEG file alone.
-  return jpeg_orientation(view_bytes(std::string(kExifName) + to_text(exif)));
+  return segment_orientation(view_bytes(std::string(kExifName) + to_text(exif)));
 }
 
 ByteView png_exif(ByteView file) {

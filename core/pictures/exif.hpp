@@ -12,9 +12,12 @@ struct Orientation {
   bool swaps_sides() const { return number >= 5; }
 };
 
-/// The orientation of a JPEG file, or that in EXIF data, which begin with a TIFF header (libexif).
+/// True if this APP1 segment of a JPEG file has EXIF data. Others have XMP, for example.
+bool is_exif_segment(ByteView segment);
+
+/// The orientation in such a segment, or in EXIF data, which begin with a TIFF header (libexif).
 /// Upright if it is missing or invalid.
-Orientation jpeg_orientation(ByteView file);
+Orientation segment_orientation(ByteView segment);
 Orientation exif_orientation(ByteView exif);
 
 /// The EXIF data of a PNG file (chunk eXIf) or a WebP file (chunk EXIF), which libexif does not

@@ -4,6 +4,7 @@
 #include <array>
 #include <csetjmp>
 #include <cstdio>
+#include <span>
 #include <utility>
 
 #include <jpeglib.h>
@@ -11,6 +12,7 @@
 #include <jerror.h>
 
 #include "core/base/error.hpp"
+#include "core/pictures/fit.hpp"
 
 namespace signet {
 namespace {
@@ -37,7 +39,9 @@ class JpegDecoder {
     // Its parameter is const only in newer versions of the library.
     jpeg_mem_src(&info_, reinterpret_cast<unsigned char*>(const_cast<std::byte*>(bytes_.data())),
                  static_cast<unsigned long>(bytes_.size()));
+    jpeg_save_markers(&info_, JPEG_APP0 + 1, 0xFFFF);
     jpeg_read_header(&info_, TRUE);
+    turned_ = saved_orientation();
     many_scans_ = jpeg_has_multiple_scans(&info_) != 0;
     choose_colours();
     choose_size();
@@ -73,15 +77,23 @@ class JpegDecoder {
     return !damaged_;
   }
 
-  Pixels take() {
+  JpegPicture take() {
     if (info_.out_color_space == JCS_CMYK) convert_cmyk();
-    return std::move(pixels_);
+    return {std::move(pixels_), turned_};
   }
   const char* problem() const { return message_.data(); }
 
  private:
   static JpegDecoder& decoder_of(j_common_ptr info) {
     return *static_cast<JpegDecoder*>(info->client_data);
+  }
+
+  Orientation saved_orientation() const {
+    for (const auto* marker = info_.marker_list; marker != nullptr; marker = marker->next)
+      if (const auto segment = std::as_bytes(std::span(marker->data, marker->data_length));
+          is_exif_segment(segment))
+        return segment_orientation(segment);
+    return {};
   }
 
   /// Number of values per pixel in the decoder's output.
@@ -129,10 +141,11 @@ class JpegDecoder {
   }
 
   void choose_size() {
+    const PictureForm stored = form_before(wanted_, turned_);
     info_.scale_num = 1;
     info_.scale_denom = 8;
-    while (info_.scale_denom > 1 && (width() / info_.scale_denom < 2 * wanted_.width ||
-                                     height() / info_.scale_denom < 2 * wanted_.height))
+    while (info_.scale_denom > 1 && (width() / info_.scale_denom < 2 * stored.width ||
+                                     height() / info_.scale_denom < 2 * stored.height))
       info_.scale_denom /= 2;
   }
 
@@ -168,6 +181,7 @@ class JpegDecoder {
   std::array<char, JMSG_LENGTH_MAX> message_{};
   bool many_scans_ = false, damaged_ = false;
   Pixels pixels_;
+  Orientation turned_;
 };
 
 Error damaged_jpeg(const std::string& file, const JpegDecoder& decoder) {
@@ -182,7 +196,8 @@ bool is_jpeg(ByteView bytes) {
   return bytes.size() >= 3 && to_text(bytes.first(3)) == "\xFF\xD8\xFF";
 }
 
-Result<Pixels> decode_jpeg(ByteView bytes, const std::string& file, const PictureForm& wanted) {
+Result<JpegPicture> decode_jpeg(ByteView bytes, const std::string& file,
+                                const PictureForm& wanted) {
   JpegDecoder decoder(bytes, wanted);
   if (!decoder.read_header()) return damaged_jpeg(file, decoder);
   if (decoder.width() > kPixelsMax / decoder.height() || decoder.bytes_needed() > kWholeBytesMax)

@@ -33,10 +33,9 @@ bool is_picture(ByteView bytes) {
 Result<std::vector<std::uint8_t>> read_picture(ByteView bytes, const std::string& file,
                                                const PictureForm& form) {
   if (is_jpeg(bytes)) {
-    const Orientation turned = jpeg_orientation(bytes);
-    const auto pixels = decode_jpeg(bytes, file, form_before(form, turned));
-    if (!pixels) return pixels.error();
-    return fit(*pixels, turned, form);
+    const auto picture = decode_jpeg(bytes, file, form);
+    if (!picture) return picture.error();
+    return fit(picture->pixels, picture->turned, form);
   }
   if (is_png(bytes)) {
     const auto pixels = decode_png(bytes, file);

@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "core/pictures/jpeg.hpp"
 #include "tests/core/pictures/made_pictures.hpp"
 #include "tests/support/catch.hpp"
 
@@ -10,6 +11,28 @@ namespace exif_test {
 
 int number_in(const std::string& exif) {
   return exif_orientation(view_bytes(exif)).number;
+}
+
+int number_in_jpeg(ByteView file) {
+  const auto picture = decode_jpeg(file, "a.jpg", {1, 2, 2});
+  REQUIRE(picture);
+  return picture->turned.number;
+}
+
+TEST_CASE("the orientation of a JPEG file is found after other segments", "[pictures]") {
+  const auto segment = [](char marker, const std::string& content) {
+    return std::string{'\xFF', marker, '\0', static_cast<char>(content.size() + 2)} + content;
+  };
+  const std::string comment = segment('\xFE', "Exif in a comment");
+  const std::string xmp = segment('\xE1', "http://ns.adobe.com/xap/1.0/");
+  const std::string exif = segment('\xE1', std::string("Exif\0\0", 6) + exif_of(8));
+  const std::string plain = to_text(jpeg_of(plain_picture(3, 2, {80})));
+  for (const std::string& before :
+       {comment, xmp, segment('\xE2', "ICC_PROFILE") + comment + xmp + comment}) {
+    const std::string start = plain.substr(0, 2) + before;
+    CHECK(number_in_jpeg(view_bytes(start + exif + plain.substr(2))) == 8);
+    CHECK(number_in_jpeg(view_bytes(start + plain.substr(2))) == 1);
+  }
 }
 
 TEST_CASE("the orientation is read in both byte orders", "[pictures]") {
@@ -36,8 +59,8 @@ TEST_CASE("EXIF data are found in JPEG, PNG and WebP files", "[pictures]") {
   const Pixels pixels = plain_picture(3, 2, {80});
   JpegOptions jpeg;
   jpeg.orientation = 6;
-  CHECK(jpeg_orientation(jpeg_of(pixels, jpeg)).number == 6);
-  CHECK(jpeg_orientation(jpeg_of(pixels)).number == 1);
+  CHECK(number_in_jpeg(jpeg_of(pixels, jpeg)) == 6);
+  CHECK(number_in_jpeg(jpeg_of(pixels)) == 1);
   PngOptions png;
   png.orientation = 3;
   CHECK(exif_orientation(png_exif(png_of(pixels, png))).number == 3);
