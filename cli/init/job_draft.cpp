@@ -57,8 +57,9 @@ std::vector<DraftKey> model_keys(const JobDraft& draft) {
     keys.push_back({"loss", R"("mean_squared_error")",
                     "predicts the mean, which suits totals and a target that is mostly at rest"});
   if (draft.loss == LossKind::MeanAbsoluteError)
-    keys.push_back({"loss", R"("mean_absolute_error")",
-                    "predicts the median, and resists wrong rows; mean_squared_error suits totals"});
+    keys.push_back(
+        {"loss", R"("mean_absolute_error")",
+         "predicts the median, and resists wrong rows; mean_squared_error suits totals"});
   if (draft.loss == LossKind::Reconstruction)
     keys.push_back({"loss", R"("reconstruction")",
                     "a sample with a large reconstruction error is an anomaly"});
