@@ -84,15 +84,19 @@ bool names_columns(const DataSpec& spec) {
            spec.series.group_column.empty());
 }
 
-/// The job is unknown here, and may ignore a column of words or use it as the label.
+/// The job is unknown here, and may ignore a column of words or use it as the label. It may also
+/// list its features, so that a `nameless_column` does no harm.
 Result<Dataset> load_rows(const Format& format, const DataSpec& spec, const TablesSummary& tables,
-                          const Sources& sources, const DataFiles& files) {
+                          const Sources& sources, const DataFiles& files,
+                          std::size_t& nameless_column) {
   const auto load = [&](std::size_t classes, const std::vector<std::string>& ignored) {
     DataSpec own = spec;
     own.classes = classes;
     own.ignored_columns = ignored;
-    Reading reading{own, files};
-    return load_dataset(reading, sources, Part::Any, scratch_storage());
+    Reading reading{own, files, {.skips_nameless = true}};
+    auto data = load_dataset(reading, sources, Part::Any, scratch_storage());
+    nameless_column = reading.found.nameless_column;
+    return data;
   };
   // A reading of all columns would fail, but only at the end.
   const bool skips_words = tables.has_words_in_most_rows && !names_columns(spec);
@@ -106,6 +110,15 @@ Result<Dataset> load_rows(const Format& format, const DataSpec& spec, const Tabl
   return data;
 }
 
+void warn_of_nameless(const std::string& path, std::size_t column, Finding& finding) {
+  finding.details.insert(finding.details.begin(), finding.text);
+  finding.level = Finding::Level::Warning;
+  finding.text = path + ": column " + std::to_string(column) + " has values, but no name";
+  finding.advice =
+      "name it in the header to use it; a job leaves it out if it sets data.features, as those of "
+      "`signet init` do";
+}
+
 /// `long_interval_ms` is that of interval_of_long_table().
 Finding look_at_rows(const std::string& path, const Format& format, const DataSpec& spec,
                      std::int64_t long_interval_ms, const Sources& sources,
@@ -114,7 +127,8 @@ Finding look_at_rows(const std::string& path, const Format& format, const DataSp
       format.has_columns() ? describe_tables(sources, files, long_interval_ms) : TablesSummary();
   const TablesSummary tables = described ? *std::move(described) : TablesSummary();
   const std::vector<std::string>& words = tables.word_columns;
-  const auto data = load_rows(format, spec, tables, sources, files);
+  std::size_t nameless_column = 0;
+  const auto data = load_rows(format, spec, tables, sources, files, nameless_column);
   for (const auto& [cause, setting] :
        {std::pair(Cause::NoHeader, "sets data.header"),
         {Cause::OtherInterval, "has a longer data.interval"},
@@ -140,6 +154,7 @@ Finding look_at_rows(const std::string& path, const Format& format, const DataSp
   if (data)
     for (std::string& line : reservations(data->notes()))
       finding.details.push_back(std::move(line));
+  if (data && nameless_column > 0) warn_of_nameless(path, nameless_column, finding);
   return finding;
 }
 

@@ -55,6 +55,8 @@ struct ReadOptions {
   const TrainedInputs* trained = nullptr;
   /// A service follows the table, so that no single cell may end the reading.
   bool is_followed = false;
+  /// A column with values but without a name is no error, as if the job listed its features.
+  bool skips_nameless = false;
   SampleSink* sink = nullptr;  ///< of predictions; without one, warnings are remarks
   /// Columns that show which line is the header, if the job names none.
   std::vector<std::string> named_columns = {};
@@ -77,6 +79,7 @@ struct ReadFindings {
   std::shared_ptr<IntervalState> intervals = {};  ///< what data.interval carries to the next file
   std::map<std::string, std::uint64_t> missing_values = {};  ///< in the rows made from states
   std::set<std::string> unchanged_states = {};               ///< for over a week
+  std::size_t nameless_column = 0;  ///< from 1, if ReadOptions::skips_nameless has left one out
   HeldShare held_share = {};
   TimeShares time_shares = {};
   /// If load_dataset() has found as many samples as RowSelection::newest, the oldest one's time.

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "core/base/error.hpp"
@@ -91,21 +92,31 @@ class ColumnFinder {
     wanted.insert(wanted.end(), ignored.begin(), ignored.end());
     spell_as(wanted, names_);
     ignored_.insert(ignored.begin(), ignored.end());
+    ignore_repetitions();
     // The guesses for the first file hold for the others.
     const std::set<std::string> unused(reading_.found.notes.unused.begin(),
                                        reading_.found.notes.unused.end());
     for (const std::string& name : names_) {
-      // pandas writes "Unnamed: 0" when it saves a column without a name again.
-      const bool nameless = name.empty() || name.starts_with("Unnamed: ");
       ColumnRole role = spec_.feature_columns.empty() && !unused.contains(name)
                             ? ColumnRole::Feature
                             : ColumnRole::Unused;
-      if (nameless) role = columns_.all.empty() ? ColumnRole::Unused : ColumnRole::Nameless;
+      if (is_nameless(name))
+        role = columns_.all.empty() ? ColumnRole::Unused : ColumnRole::Nameless;
       if (ignored_.contains(name)) role = ColumnRole::Unused;
       places_.emplace(name, columns_.all.size());
       columns_.all.push_back({name, role});
     }
     return {};
+  }
+
+  /// A name that the job ignores stands for all columns that have it in the header. A copy of the
+  /// label thus never becomes an input unasked.
+  void ignore_repetitions() {
+    const auto names = std::span(names_).last(start_.header.size());
+    std::map<std::string_view, bool> is_ignored;  // by the first column with this cell
+    for (std::size_t i = 0; i < names.size() && !ignored_.empty(); ++i)
+      if (is_ignored.try_emplace(start_.header[i], ignored_.contains(names[i])).first->second)
+        ignored_.insert(names[i]);
   }
 
   Status add_row_names() {
@@ -141,22 +152,17 @@ class ColumnFinder {
   /// Gives a role to the column with this name. Keeps the first error.
   std::size_t take(const std::string& name, const std::string& what, ColumnRole role,
                    std::size_t slot = 0) {
-    const std::size_t count = places_.count(name);
-    if (count == 1) {
-      const std::size_t place = places_.find(name)->second;
-      columns_.all[place] = {name, role, slot};
-      return place;
+    if (const auto found = places_.find(name); found != places_.end()) {
+      columns_.all[found->second] = {name, role, slot};
+      return found->second;
     }
-    if (taken_ && count == 0 && spec_.table.interval_ms == 0 && names_long_table(names_, spec_))
+    if (taken_ && spec_.table.interval_ms == 0 && names_long_table(names_, spec_))
       taken_ = mismatch(
           "the table has one line for each reading, instead of one column for each sensor",
           "to combine the readings into rows, set data.interval to a duration such as \"5min\"");
     if (taken_)
-      taken_ =
-          mismatch("the " + what + " column " + quoted_text(name) + " is " +
-                       (count == 0 ? "not" : std::to_string(count) + " times") + " in the header",
-                   count > 0 ? "give each column its own name" : remedy_of_absent(role),
-                   count == 0 ? Cause::ColumnNotInHeader : Cause::None);
+      taken_ = mismatch("the " + what + " column " + quoted_text(name) + " is not in the header",
+                        remedy_of_absent(role), Cause::ColumnNotInHeader);
     return 0;
   }
 
@@ -209,6 +215,12 @@ class ColumnFinder {
 
   /// The names of the features reach the coordinator and the model.
   Status check_names() const {
+    const std::set<std::string_view> derived(derived_.begin(), derived_.end());
+    for (const std::string& name : columns_.features)
+      if (derived.contains(name))
+        return mismatch("column " + quoted_text(name) +
+                            " has the name of an input that the job computes itself",
+                        "rename that column, or add it to data.ignore");
     const auto invalid = std::ranges::find_if_not(columns_.features, is_utf8);
     return invalid == columns_.features.end() ? Status() : invalid_name(reading_, start_, *invalid);
   }
@@ -305,16 +317,10 @@ class ColumnFinder {
       leave_out(CellKind::UnixTimes, is_series() ? "" : "times as numbers");
     if (all_numbers || no_times || only_numbers) leave_out(CellKind::Words, "words");
     if (only_numbers) leave_out(CellKind::Empty, "no values in its first rows");
-    std::set<std::string> taken(derived_.begin(), derived_.end());
-    std::map<std::string, std::size_t> repetitions;
     for (TableColumn& column : columns_.all) {
       if (column.role != ColumnRole::Feature) continue;
-      // Repeated names get numbers, as in pandas.
-      std::string name = column.name;
-      while (!taken.insert(name).second)
-        name = column.name + "." + std::to_string(++repetitions[column.name]);
       column.slot = columns_.features.size();
-      columns_.features.push_back(std::move(name));
+      columns_.features.push_back(column.name);
     }
   }
 
@@ -385,7 +391,7 @@ class ColumnFinder {
   const DataSpec& spec_;
   const TableStart& start_;
   Cells names_, derived_ = derived_features(spec_);
-  std::multimap<std::string, std::size_t> places_;
+  std::map<std::string, std::size_t> places_;
   std::set<std::string> ignored_;
   std::vector<ColumnContent> contents_;
   TableColumns columns_;

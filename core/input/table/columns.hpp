@@ -40,7 +40,7 @@ struct TableColumns {
 /// Columns of times are no features unless the job names them, nor are columns of words if the
 /// model takes just the others.
 ///
-/// Fails with Mismatch (a column of the job is missing or repeated, or no feature is left) or
+/// Fails with Mismatch (a column of the job is missing, or no feature is left) or
 /// Malformed (rows are longer than the header, or the name or unit of an input is invalid text).
 Result<TableColumns> find_columns(Reading& reading, const TableStart& start);
 

@@ -168,6 +168,21 @@ std::pair<std::string_view, int> split_prefix(std::string_view unit) {
   return {unit, 0};
 }
 
+Error ambiguous_number(const std::string& file, std::size_t line, const std::string& text,
+                       const std::string& why, const std::string& remedy) {
+  std::string whole = text, part = text;
+  std::erase_if(whole, is_separator);
+  std::ranges::replace(part, ',', '.');
+  return make_error(ErrorKind::Malformed,
+                    file + ", line " + std::to_string(line) + ": " + quoted_text(text) +
+                        " can be " + whole + " or " + part + ", " + why,
+                    remedy);
+}
+
+std::string because_of(const std::string& text, std::size_t line) {
+  return "because of " + quoted_text(text) + " in line " + std::to_string(line);
+}
+
 }  // namespace
 
 std::optional<double> parse_number(std::string_view text) {
@@ -257,7 +272,7 @@ bool MissingCodes::has(double value) const {
 }
 
 NumberForms::NumberForms(const TableStart& start, bool independent_rows)
-    : separator_(start.separator), independent_rows_(independent_rows) {
+    : separator_(start.separator), independent_rows_(independent_rows), is_json_(start.is_json) {
   for (const TableLine& line : start.below)
     for (std::size_t i = 0; i < line.cells.size(); ++i) preview(line.cells[i], i);
 }
@@ -320,22 +335,45 @@ double NumberForms::add(std::string_view field, std::size_t line, std::size_t co
   return std::round(1000 * value);
 }
 
+void NumberForms::add_to_column(std::string_view field, double value, std::size_t line,
+                                std::size_t column) {
+  if (column >= columns_.size()) columns_.resize(column + 1);
+  Column& own = columns_[column];
+  if (ends_like_thousands(field)) {
+    if (own.either_max < 0) own.either = {std::string(field), line};
+    own.either_max = std::max(own.either_max, std::abs(value));
+    if (may_have_thousands(own)) doubted_ = field;
+  } else if (std::abs(value) > own.whole_max) {
+    own.whole_max = std::abs(value);
+    own.whole = {std::string(field), line};
+  }
+}
+
+/// Programs of all countries write decimal points, and some a plain 0 or 4 among them. Except
+/// between semicolons, a point is therefore doubted only if a whole number is far out of range.
+bool NumberForms::may_have_thousands(const Column& column) const {
+  if (point_ || comma_ || column.whole_max < 0 || column.either_max < 0) return false;
+  return column.either.text.contains(',') || separator_ == ';' ||
+         column.whole_max > 2 * column.either_max;
+}
+
 std::optional<Error> NumberForms::ambiguity(const std::string& file) const {
+  if (auto error = contradiction(file)) return error;
+  for (const Column& column : columns_)
+    if (!judges_lines_ && may_have_thousands(column))
+      return ambiguous_number(file, column.either.line, column.either.text,
+                              because_of(column.whole.text, column.whole.line),
+                              "save the numbers without thousands separators; if the separator "
+                              "marks decimals, write the whole numbers with decimals too");
+  return std::nullopt;
+}
+
+std::optional<Error> NumberForms::contradiction(const std::string& file) const {
   const auto error = [&](const Seen& either, const std::string& why) {
-    std::string whole = either.text;
-    std::erase(whole, ',');
-    std::erase(whole, '.');
-    std::string part = either.text;
-    std::ranges::replace(part, ',', '.');
-    return make_error(ErrorKind::Malformed,
-                      file + ", line " + std::to_string(either.line) + ": " +
-                          quoted_text(either.text) + " can be " + whole + " or " + part + ", " +
-                          why,
-                      "save the numbers without thousands separators");
+    return ambiguous_number(file, either.line, either.text, why,
+                            "save the numbers without thousands separators");
   };
-  const auto beside = [](const Seen& other) {
-    return "because of " + quoted_text(other.text) + " in line " + std::to_string(other.line);
-  };
+  const auto beside = [](const Seen& other) { return because_of(other.text, other.line); };
   for (const auto& [column, seen] : assumed_) {
     const auto& other = seen.text.contains(',') ? point_ : comma_;
     if (other && (!thousands_.contains(column) || (point_ && comma_)))
@@ -350,9 +388,11 @@ std::optional<Error> NumberForms::ambiguity(const std::string& file) const {
 }
 
 Status NumberForms::judge_line() {
+  judges_lines_ = true;
   const std::size_t line = std::exchange(judged_line_, 0);
-  if (line == 0 || !ambiguity("")) return {};
-  std::string text;
+  std::string text = std::exchange(doubted_, "");
+  const bool is_doubted = !text.empty() && !point_ && !comma_;
+  if (!is_doubted && (line == 0 || !contradiction(""))) return {};
   for (std::optional<Seen>* kind : {&point_, &comma_, &either_point_, &either_comma_})
     if (*kind && (*kind)->line == line) text = std::exchange(*kind, std::nullopt)->text;
   for (const auto& [column, seen] : assumed_) text = seen.line == line ? seen.text : text;

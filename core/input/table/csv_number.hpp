@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -61,6 +62,10 @@ struct TableStart;
 
 /// Reads the numbers of a table. One such as 1,234 has thousands if its column has one such as
 /// 1,006.9. Otherwise it has decimals, or is ambiguous if the table has one such as 5.5.
+///
+/// While no number such as 5.5 or 5,5 shows the decimal separator, whole numbers in the same column
+/// make it ambiguous too: a fixed format would not write them, and another one would soon drop a
+/// final zero.
 class NumberForms {
  public:
   NumberForms() = default;
@@ -71,6 +76,16 @@ class NumberForms {
   void preview(std::string_view field, std::size_t column);
   /// parse_number(), which also notes the form of the number.
   std::optional<double> parse(std::string_view field, std::size_t line, std::size_t column);
+  /// True if add_to_column() has something to learn from this number, which parse() has read. The
+  /// test is quick.
+  bool is_new_in_column(std::string_view field, double value, std::size_t column) const {
+    return !point_ && !comma_ && !is_json_ &&
+           (column >= columns_.size() || std::abs(value) > columns_[column].whole_max ||
+            ends_like_thousands(field));
+  }
+  /// Compares the number with the others of its column, or of its sensor in a long table. It must
+  /// be no code for a missing value, and have the column's unit.
+  void add_to_column(std::string_view field, double value, std::size_t line, std::size_t column);
   /// The error for an ambiguous number, such as "FILE, line 7: '1,234' ...", if there is one.
   std::optional<Error> ambiguity(const std::string& file) const;
   /// Call it after each line instead. Fails without a place if that line has made numbers
@@ -84,8 +99,23 @@ class NumberForms {
     std::string text;
     std::size_t line = 0;
   };
+  /// The numbers of a column while the decimal separator is unknown.
+  struct Column {
+    double whole_max = -1, either_max = -1;  ///< of the magnitudes; -1: there are no such numbers
+    Seen whole, either;                      ///< the largest, and the first
+  };
+
+  static bool ends_like_thousands(std::string_view field) {
+    return field.size() > 4 && (field[field.size() - 4] == ',' || field[field.size() - 4] == '.');
+  }
+  bool may_have_thousands(const Column& column) const;
+  std::optional<Error> contradiction(const std::string& file) const;
+
   char separator_ = ',';
-  bool independent_rows_ = false;
+  bool independent_rows_ = false, is_json_ = false;
+  bool judges_lines_ = false;  // judge_line() reports the doubts of columns, not ambiguity()
+  std::vector<Column> columns_;
+  std::string doubted_;  // the last 1,234 of a column that may have thousands, until judge_line()
   std::map<std::size_t, char> thousands_;  // the separator that each column has shown
   std::map<std::size_t, Seen> assumed_;    // each column's first 1,234 that was read as 1234
   // The first number of each kind: 5.5, 5,5, and those that can mean 1234 or 1.234.

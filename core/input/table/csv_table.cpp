@@ -371,7 +371,8 @@ Result<TableStart> CsvTable::find_start() {
   TableStart start{.file = bytes_.name(),
                    .separator = separator_,
                    .rows_expected = rows_expected_,
-                   .is_whole = is_whole_};
+                   .is_whole = is_whole_,
+                   .is_json = is_json_};
   repeated_ = reading_.source.repeated;
   if (!repeated_.file.empty())
     reading_.remark({start.file}, repeated_.file + " has " +

@@ -53,6 +53,18 @@ bool is_timed_row(std::span<const TableLine> lines, std::size_t line) {
   return false;
 }
 
+void number_repetitions(Cells& names) {
+  std::map<std::string, std::size_t> numbers;  // the last one that each name has given out
+  std::vector<std::string*> repeated;
+  for (std::string& name : names)
+    if (!numbers.try_emplace(name, 0).second && !name.empty()) repeated.push_back(&name);
+  for (std::string* const name : repeated) {
+    const std::string stem = *name + ".";
+    for (std::size_t& number = numbers[*name]; !numbers.try_emplace(*name, 0).second;)
+      *name = stem + std::to_string(++number);
+  }
+}
+
 }  // namespace
 
 FilePlace TableStart::place() const {
@@ -92,28 +104,34 @@ void rename_columns(const DataFiles& files, Cells& header) {
   Cells own;
   for (const auto& [name, other] : files.renamed) own.push_back(name);
   const Cells names = column_names(header, own);
-  for (std::size_t i = 0; i < names.size(); ++i)
-    if (const auto found = files.renamed.find(names[i]); found != files.renamed.end())
-      header[i] = found->second;
+  const Cells written = header;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    auto found = files.renamed.find(names[i]);
+    // A repeated name changes with the first one, unless its numbered name has an entry.
+    if (found == files.renamed.end() && names[i] != written[i])
+      found = files.renamed.find(written[i]);
+    if (found != files.renamed.end()) header[i] = found->second;
+  }
 }
 
 Cells column_names(const Cells& header, const Cells& wanted) {
   const std::set<std::string> known(wanted.begin(), wanted.end());
-  std::map<std::string, std::size_t> counts;
   Cells names;
   for (const std::string& cell : header) {
     std::string name = known.contains(cell) ? cell : composed(trimmed(cell));
     // NumPy writes the header as a comment.
     if (names.empty() && name.starts_with('#') && !known.contains(name))
       if (std::string rest(trimmed(name.substr(1))); known.contains(rest)) name = std::move(rest);
-    // Models name the second column "a" as "a.1".
-    if (const std::size_t again = counts[name]++;
-        again > 0 && known.contains(name + "." + std::to_string(again)))
-      name += "." + std::to_string(again);
     names.push_back(std::move(name));
   }
+  number_repetitions(names);
   spell_as(wanted, names);
   return names;
+}
+
+bool is_nameless(std::string_view name) {
+  // pandas writes "Unnamed: 0" when it saves a column without a name again.
+  return name.empty() || name.starts_with("Unnamed: ");
 }
 
 bool may_be_garbled(const std::string& name, const DataFiles& files) {

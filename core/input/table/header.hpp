@@ -29,7 +29,8 @@ struct TableStart {
   std::size_t header_line = 0;  ///< 0 if the header is that of another file
   std::vector<TableLine> above = {}, below = {};
   std::uint64_t rows_expected = 0;
-  bool is_whole = false;     ///< there are no more lines than these
+  bool is_whole = false;  ///< there are no more lines than these
+  bool is_json = false;
   bool is_combined = false;  ///< its lines are made from readings, and begin with their time
 
   /// The place of the header, for errors.
@@ -42,8 +43,11 @@ Cells wanted_columns(const Reading& reading);
 /// Replaces the names that files.renamed has, in any letter case.
 void rename_columns(const DataFiles& files, Cells& header);
 
-/// The cells of a header, with the spelling of `wanted`.
+/// The cells of a header, with the spelling of `wanted`. A second "a" becomes "a.1", or has the
+/// next number that no column has, so only empty names remain repeated.
 Cells column_names(const Cells& header, const Cells& wanted);
+
+bool is_nameless(std::string_view name);
 
 /// True if invalid bytes may be the reason why a table seems to lack the job's column `name`.
 bool may_be_garbled(const std::string& name, const DataFiles& files);

@@ -426,6 +426,9 @@ class IntervalTable final : public Table {
                             " has a different unit than the first reading of sensor " +
                             quoted_text(sensor.name),
                         "convert the sensor's readings to one unit");
+    if (const std::string_view digits = quantity ? quantity->number : cell;
+        *factor == 1 && forms_.is_new_in_column(digits, *number, reading.sensor))
+      forms_.add_to_column(digits, *number, reading.line, reading.sensor);
     reading.sum = reading.last = *number * *factor;
     reading.numbers = 1;
     return {};

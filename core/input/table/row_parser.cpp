@@ -209,9 +209,9 @@ bool RowParser::parse_cell(std::string_view cell, std::size_t place, InputRow& r
   TableColumn& column = columns_.all[place];
   const auto line = static_cast<std::size_t>(row.line);
   if (float* const value = value_of(column)) {
-    if (parse_value(cell, line, place, *value)) return true;
+    if (parse_value(cell, "", line, place, *value)) return true;
     const auto quantity = split_unit(cell);
-    if (quantity && parse_value(quantity->number, line, place, *value) &&
+    if (quantity && parse_value(quantity->number, quantity->unit, line, place, *value) &&
         convert_unit(quantity->unit, column, *value))
       return true;
     *value = NAN;
@@ -224,10 +224,13 @@ bool RowParser::parse_cell(std::string_view cell, std::size_t place, InputRow& r
   return true;
 }
 
-bool RowParser::parse_value(std::string_view text, std::size_t line, std::size_t place,
-                            float& value) {
+bool RowParser::parse_value(std::string_view text, std::string_view unit, std::size_t line,
+                            std::size_t place, float& value) {
   value = NAN;
   const auto number = forms_.parse(text, line, place);
+  if (number && forms_.is_new_in_column(text, *number, place) && !missing_.has(*number) &&
+      (unit.empty() || unit == columns_.all[place].unit))
+    forms_.add_to_column(text, *number, line, place);
   if (!number && reading_.spec.table.resamples() && (text == "unavailable" || text == "unknown")) {
     value = kUnavailable;
     return true;
@@ -403,6 +406,10 @@ Status RowParser::check_numbers() const {
     return {};
   FilePlace cell = start_.place();
   cell.column = first_stray_ + 1;
+  if (reading_.options.skips_nameless) {
+    reading_.found.nameless_column = cell.column;
+    return {};
+  }
   return error_in(cell, ErrorKind::Malformed,
                   "column " + std::to_string(cell.column) + " has no name",
                   "name it in the header, or remove the column");

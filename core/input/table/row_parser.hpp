@@ -53,7 +53,8 @@ class RowParser {
  private:
   bool fits(const CsvRecord& record) const;
   Status parse(const CsvRecord& record, InputRow& row);
-  bool parse_value(std::string_view text, std::size_t line, std::size_t place, float& value);
+  bool parse_value(std::string_view text, std::string_view unit, std::size_t line,
+                   std::size_t place, float& value);
   float* value_of(const TableColumn& column);
   bool is_valid_word(std::string_view cell, std::size_t place) const;
   bool parse_cell(std::string_view cell, std::size_t place, InputRow& row);

@@ -74,6 +74,25 @@ TEST_CASE("doctor warns of words among numbers, which the job may ignore", "[age
   CHECK(torn.level == Level::Problem);
 }
 
+TEST_CASE("doctor warns of a column without a name, which a job can leave out", "[agent][doctor]") {
+  for (const std::string rows : {"1,N,3\n4,SW,6\n", "1,2,3\n4,5,6\n"}) {
+    const auto found = look_at_data("d", files({{"d/train.csv", "a,,c\n" + rows}}));
+    CHECK(found.level == Level::Warning);
+    CHECK(found.text == "d: column 2 has values, but no name");
+    CHECK(holds(found.details.at(0), "2 samples of 2 columns"));
+  }
+  CHECK(look_at_data("d", files({{"d/train.csv", ",a,\n0,1,\n1,2,\n"}})).level == Level::Ok);
+}
+
+TEST_CASE("data.rename can tell the columns of a repeated name apart", "[agent][doctor]") {
+  DataFiles log = files({{"d/a.csv", "t,t,t\n1,2,3\n"}});
+  log.renamed = {{"t", "air"}, {"t.2", "oil"}};
+  const auto found = look_at_data("d", log);
+  CHECK(found.details == std::vector<std::string>{"air    numbers  1 to 1",
+                                                  "air.1  numbers  2 to 2",
+                                                  "oil    numbers  3 to 3"});
+}
+
 TEST_CASE("the name of a folder does not change what doctor finds", "[agent][doctor]") {
   const auto torn = look_at_data("d; data.header", files({{"d; data.header/a.csv", "a,b\n1\n"}}));
   CHECK(torn.level == Level::Problem);

@@ -148,8 +148,6 @@ TEST_CASE("parse_csv wants a header line that names the job's columns", "[core][
               {"dir/t.csv:1: ", "label column 'class'", "'x', 'y', 'label'"});
   check_fails(parse_text(targets_spec({"t"}), "x,y\n1,2\n"), ErrorKind::Mismatch,
               {"dir/t.csv:1: ", "target column 't'", "'x', 'y'"});
-  check_fails(parse_text(classes_spec(), "class,x,class\n1,2,0\n"), ErrorKind::Mismatch,
-              {"'class' is 2 times"});
   check_fails(parse_text(classes_spec(), "5.1,3.5,0\n4.9,3,1\n"), ErrorKind::Malformed,
               {"dir/t.csv:1: ", "holds values", "'5.1'", "header line"});
   check_fails(parse_text(DataSpec{}, "a,,c\n1,2,3\n"), ErrorKind::Malformed,

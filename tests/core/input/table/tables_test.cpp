@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "core/base/random.hpp"
+#include "core/input/table/csv_number.hpp"
 #include "tests/core/data/data_files.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
@@ -112,6 +113,91 @@ TEST_CASE("a number that can be read in two ways is refused with its line", "[co
   check_fails(read(DataSpec{}, "a,b\n\"1,234\",1\n"), ErrorKind::Malformed, {"line 2", "'1,234'"});
   CHECK(all_of(read(DataSpec{}, "a,b\n1.234,1\n5.5,2\n")).features[0] == 1.234F);
   CHECK(all_of(read(DataSpec{}, "a;b\n0.125;1\n27,5;2\n")).features[0] == 0.125F);
+}
+
+TEST_CASE("whole numbers make 2,450 ambiguous, whatever separates the columns",
+          "[core][data][csv]") {
+  for (const std::string between : {";", "\t", "|", ","})
+    for (const std::string number : {"2,450", "2.450", "-2.450", "2,450 W"}) {
+      CAPTURE(between, number);
+      const std::string whole = number.ends_with('W') ? "640 W" : "640";
+      const auto line = [&](const std::string& cell) {
+        return "7" + between + '"' + cell + "\"\n";
+      };
+      const std::string header = "a" + between + "b\n";
+      check_fails(read(DataSpec{}, header + line(whole) + line(number)), ErrorKind::Malformed,
+                  {"t.csv, line 3: '", "450' can be ", "without thousands separators"});
+      check_fails(read(DataSpec{}, header + line(number) + line(whole)), ErrorKind::Malformed,
+                  {"t.csv, line 2: '", "450' can be "});
+    }
+  check_fails(read(DataSpec{}, "a;b\n0;1\n1.450;1\n"), ErrorKind::Malformed, {"'0' in line 2"});
+}
+
+TEST_CASE("three decimals are read unless their column makes them ambiguous", "[core][data][csv]") {
+  DataSpec spec;
+  spec.missing_codes = {"-999"};
+  for (const char* text :
+       {"a;b\n2,450;640\n3,100;7\n", "a;b\n2.450;640\n3.100;7\n", "a;b\n2,450;1\n640;0,5\n",
+        "a;b\n2,450;1\n640;1\n0,125;1\n", "a,b\n2.450,1\n640,21.5\n", "a,b\n2.450,1\n0,1\n4,1\n",
+        "a\tb\n2.450\t1\n0\t1\n", "a;b\n2,450;1\n-999;1\n",
+        "a,b\n2.450 kW,1\n3.100 kW,1\n640 W,1\n", "{\"a\": 2.450}\n{\"a\": 640}\n"}) {
+    CAPTURE(text);
+    CHECK(all_of(read(spec, text)).features[0] == 2.45F);
+  }
+}
+
+TEST_CASE("the sensors of a long table are ambiguous each on its own", "[core][data][csv]") {
+  DataSpec spec;
+  spec.table.interval_ms = 60'000;
+  const std::string log =
+      "time;sensor;value\n2026-01-05 10:00;kwh;2,450\n2026-01-05 10:00;watts;640\n"
+      "2026-01-05 10:01;kwh;2,461\n2026-01-05 10:01;watts;";
+  CHECK(all_of(read(spec, log + "655\n")).features == std::vector{2.45F, 640.0F, 2.461F, 655.0F});
+  check_fails(read(spec, log + "1,210\n"), ErrorKind::Malformed, {"line 5: '1,210' can be 1210"});
+}
+
+TEST_CASE("a followed log loses only the lines with ambiguous numbers", "[core][data][csv]") {
+  NumberForms forms;
+  std::string verdicts;
+  std::size_t line = 0;
+  for (const char* cell : {"640", "2.450", "12", "3.100", "0.5", "3.100"}) {
+    const double value = forms.parse(cell, ++line, 0).value_or(0);
+    if (forms.is_new_in_column(cell, value, 0)) forms.add_to_column(cell, value, line, 0);
+    verdicts += forms.judge_line() ? '+' : '-';
+    CHECK_FALSE(forms.ambiguity("t.csv"));
+  }
+  CHECK(verdicts == "+-+-++");
+}
+
+TEST_CASE("repeated names get the next free number, whichever a job uses", "[core][data][csv]") {
+  const std::string text = "t,t,t.1,t\n1,2,3,4\nt,t,t.1,t\n5,6,7,8\n";
+  const auto all = read(DataSpec{}, text);
+  REQUIRE(all);
+  const std::vector<std::string> names{"t", "t.2", "t.1", "t.3"};
+  CHECK(all->notes().columns == names);
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    DataSpec spec;
+    spec.feature_columns = {names[i]};
+    const auto first = static_cast<float>(i + 1);
+    CHECK(all_of(read(spec, text)).features == std::vector{first, first + 4});
+  }
+}
+
+TEST_CASE("an ignored name covers its repetitions, unless it is numbered", "[core][data][csv]") {
+  const auto rest = [](const std::string& ignored) {
+    DataSpec spec;
+    spec.ignored_columns = {ignored};
+    return all_of(read(spec, "t,x,t,t\n1,2,3,4\n")).features;
+  };
+  CHECK(rest("t") == std::vector<float>{2});
+  CHECK(rest("t.1") == std::vector<float>{1, 2, 4});
+}
+
+TEST_CASE("a column must not be named like an input that the job computes", "[core][data][csv]") {
+  DataSpec spec;
+  spec.table.categories = {{"door", {"open", "shut"}}};
+  check_fails(read(spec, "door,door=open\nopen,1\n"), ErrorKind::Mismatch,
+              {"'door=open' has the name of an input", "rename"});
 }
 
 TEST_CASE("a column with 1,006.9 settles its 1,007", "[core][data][csv]") {
