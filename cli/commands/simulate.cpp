@@ -48,6 +48,9 @@ void add_usual_options(Command& command, SimulateArguments& raw) {
       "--data", into.data_path, "DIR",
       "Data to split among the boards: a folder, file or pattern. If data.format is "
       "\"idx\", the default is Fashion-MNIST from Debian's package dataset-fashion-mnist");
+  command.option("--encoding", into.encoding, "NAME",
+                 "Encoding of logs that have no byte order mark, such as windows-1252; default: "
+                 "the job's data.encoding, or else UTF-8");
   raw.overrides.add_to(command);
   command.option("--json", into.json_file, "FILE", "Write the final metrics to FILE as JSON");
   command.flag("--rows", into.rows, "Include the metrics of each round in the --json file");
@@ -226,6 +229,7 @@ void check_board_options(const SimulateArguments& raw, std::string& errors) {
 SimulateCommand check_arguments(SimulateArguments& raw, std::string& errors) {
   SimulateCommand& command = raw.command;
   command.overrides = raw.overrides.checked(errors);
+  check_encoding_option(command.encoding, errors);
   check_threads(raw.threads, command.options, errors);
   parse_progress(raw.progress, command.progress, errors);
   read_option("--split", raw.split, parse_split, command.options.split, errors);

@@ -199,7 +199,10 @@ Result<JobDraft> draft_with_times(InitCommand command, const std::vector<Sources
   auto draft = draft_table_job(command, boards, files, findings);
   if (!times->doubt.empty()) findings.warnings.push_back(times->doubt);
   if (draft && !command.encoding.empty())
-    draft->data.push_back({"encoding", config::toml_text(command.encoding)});
+    findings.lines.push_back("the job leaves the encoding to each board: add encoding = " +
+                             config::toml_text(command.encoding) +
+                             " to [data] in the agent.toml of those with such logs, and give "
+                             "--encoding to simulate, predict and evaluate");
   if (!draft || times->time_from.empty()) return draft;
   draft->data.push_back({"time_from", config::toml_text(times->time_from)});
   findings.lines.push_back("the time of a row is " + printable(times->time_from));

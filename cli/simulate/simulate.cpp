@@ -329,7 +329,7 @@ ExitCode train(const SimulateCommand& command, const Job& job, const Network& ne
   if (!data) return end_with(ExitCode::Data, data.error());
   if (const auto possible = check_judging(command, job, data->test.has_value()); !possible)
     return end_with(ExitCode::Configuration, about_job(command, possible.error()));
-  if (const auto chosen = leave_out_rows_near_alarms(job, command.job_file, *data); !chosen)
+  if (const auto chosen = leave_out_rows_near_alarms(command, job, *data); !chosen)
     return end_with(ExitCode::Data, chosen.error());
   warn_of_small_boards(job, network, data->boards);
   warn_of_odd_holdout(job, data->boards);
@@ -349,7 +349,7 @@ ExitCode size_and_train(const SimulateCommand& command, const Job& job,
   };
   if (!sized && std::ranges::all_of(sizes->boards, is_healthy))
     return end_with(ExitCode::Configuration,
-                    about_job(command, error_without_faults(job, paths, *sizes)));
+                    about_job(command, error_without_faults(command, job, paths, *sizes)));
   const auto network = sized ? Network::create(sized->model) : sized.error();
   if (!network) return end_with(ExitCode::Configuration, about_job(command, network.error()));
   return train(command, *sized, *network, paths);

@@ -14,6 +14,7 @@ struct SimulateCommand {
   std::string job_file;
   std::optional<std::string> data_path;  ///< none: see data_folder() in simulate_data.hpp
   std::optional<std::string> boards_folder, test_path, export_path, plot_path;
+  std::string encoding;  ///< for DataFiles::encoding
   bool compare = false;
   JobOverrides overrides;  ///< override the job file
   std::string method = "vote";

@@ -65,8 +65,10 @@ Status check_exists(const char* option, const std::string& path) {
   return Error{ErrorKind::Missing, std::string(option) + ": there is no " + path};
 }
 
-Result<Dataset> load_training(const Job& job, const BoardPath& board, bool describes) {
-  auto data = load_dataset(training_data_spec(job), board.path, Part::Train, machine_files());
+Result<Dataset> load_training(const SimulateCommand& command, const Job& job,
+                              const BoardPath& board, bool describes) {
+  auto data = load_dataset(training_data_spec(job), board.path, Part::Train,
+                           files_in_encoding(command.encoding));
   if (!data) return data;
   const std::string who = board.name.empty() ? "" : board.name + ": ";
   if (describes) {
@@ -84,7 +86,7 @@ Result<SimulatedBoards> load_boards(const SimulateCommand& command, const Job& j
                                     const std::vector<BoardPath>& paths) {
   SimulatedBoards boards;
   for (const BoardPath& board : paths) {
-    auto data = load_training(job, board, boards.empty());
+    auto data = load_training(command, job, board, boards.empty());
     if (!data) return data.error();
     if (!command.boards_folder) return deal_out(job, *data, command.options.split);
     boards.push_back({board.name, std::make_shared<const Dataset>(*std::move(data))});
@@ -201,7 +203,7 @@ Result<std::vector<BoardPath>> training_paths(const SimulateCommand& command, co
 Result<FleetSizes> measure_fleet(const SimulateCommand& command, const Job& job,
                                  const std::vector<BoardPath>& paths) {
   const auto measure = [&](const std::string& path, Part part) {
-    return measure_data(job.data, path, machine_files(), part);
+    return measure_data(job.data, path, files_in_encoding(command.encoding), part);
   };
   FleetSizes sizes;
   for (const BoardPath& board : paths) {
@@ -216,12 +218,12 @@ Result<FleetSizes> measure_fleet(const SimulateCommand& command, const Job& job,
   return sizes;
 }
 
-Error error_without_faults(const Job& job, const std::vector<BoardPath>& paths,
-                           const FleetSizes& sizes) {
+Error error_without_faults(const SimulateCommand& command, const Job& job,
+                           const std::vector<BoardPath>& paths, const FleetSizes& sizes) {
   bool has_marks = false;
   for (std::size_t i = 0; i < paths.size(); ++i)
-    for (const std::string& remark :
-         unused_marks(job.data, paths[i].path, sizes.boards.at(i), machine_files())) {
+    for (const std::string& remark : unused_marks(job.data, paths[i].path, sizes.boards.at(i),
+                                                  files_in_encoding(command.encoding))) {
       log_warning("{}", remark);
       has_marks = true;
     }
@@ -242,7 +244,7 @@ Result<SimulationData> load_simulation_data(const SimulateCommand& command, cons
   if (!boards) return boards.error();
   auto test = simulate_data_detail::read_test<Dataset>(
       command, paths.front().path, [&](const std::string& path, Part part) {
-        auto data = load_dataset(job.data, path, part, machine_files());
+        auto data = load_dataset(job.data, path, part, files_in_encoding(command.encoding));
         if (data)
           for (const std::string& line : reservations(data->notes()))
             log_warning("test data: {}", line);

@@ -46,8 +46,8 @@ Result<FleetSizes> measure_fleet(const SimulateCommand& command, const Job& job,
 
 /// The refusal of a job with periods whose boards have only its normal class. Logs the marks that
 /// are not used.
-Error error_without_faults(const Job& job, const std::vector<BoardPath>& paths,
-                           const FleetSizes& sizes);
+Error error_without_faults(const SimulateCommand& command, const Job& job,
+                           const std::vector<BoardPath>& paths, const FleetSizes& sizes);
 
 struct SimulationData {
   SimulatedBoards boards;

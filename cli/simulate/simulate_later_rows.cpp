@@ -30,10 +30,10 @@ Status add_levels(const Dataset& log, std::int64_t until_ms, ModelCard& card) {
 }
 
 Status keep_training_rows(const Job& job, TrainedModel model, std::int64_t until_ms,
-                          const std::string& path, Dataset& log) {
+                          const std::string& path, const DataFiles& files, Dataset& log) {
   if (job.normalise == Normalise::Level)
     if (auto added = add_levels(log, until_ms, model.card); !added) return added;
-  const auto alarms = LogJudge(std::move(model), job, path, machine_files()).alarms(log, until_ms);
+  const auto alarms = LogJudge(std::move(model), job, path, files).alarms(log, until_ms);
   if (!alarms) return alarms.error();
   // The logs of other boards may begin before the model's training data.
   leave_out_rows_near_alarms(log, job, {kBeforeAllRows, until_ms}, *alarms);
@@ -42,10 +42,10 @@ Status keep_training_rows(const Job& job, TrainedModel model, std::int64_t until
 
 }  // namespace simulate_later_rows_detail
 
-Status leave_out_rows_near_alarms(const Job& job, const std::string& job_file,
+Status leave_out_rows_near_alarms(const SimulateCommand& command, const Job& job,
                                   SimulationData& data) {
   if (job.start.empty() || !takes_labels_from_periods(job.data)) return {};
-  const auto file = read_file(start_path(job, job_file));
+  const auto file = read_file(start_path(job, command.job_file));
   const auto start = file ? read_shared_model(*file) : file.error();
   // Other files only give parameters, and their errors are those of the start.
   if (!start || !names_faults(start->card)) return {};
@@ -63,7 +63,8 @@ Status leave_out_rows_near_alarms(const Job& job, const std::string& job_file,
     const std::string& path = data.paths[data.paths.size() == 1 ? 0 : i].path;
     Dataset rest = *board.data;
     const Status kept = simulate_later_rows_detail::keep_training_rows(
-        job, finished_model(start->card, start->parameters, nullptr), period->second, path, rest);
+        job, finished_model(start->card, start->parameters, nullptr), period->second, path,
+        files_in_encoding(command.encoding), rest);
     if (!kept) return with_prefix("model.start: board " + board.name + ": ", kept.error());
     if (const std::uint32_t percent = rest.notes().left_out_percent; percent > 0)
       log_info(

@@ -119,10 +119,12 @@ class Plotter {
   Status add(PlotInput input, const std::string& path, Part part) {
     if (!plot_) plot_ = make_plot(input.predictor.card());
     if (path.empty()) return plot_->add(input);
-    return read_part(job_.data, path, part, machine_files(), [&](const Sources& sources) {
-      input.sources = sources;
-      return plot_->add(input);
-    });
+    return read_part(job_.data, path, part, files_in_encoding(command_.encoding),
+                     [&](const Sources& sources) {
+                       input.sources = sources;
+                       input.encoding = command_.encoding;
+                       return plot_->add(input);
+                     });
   }
 
   const SimulateCommand& command_;

@@ -28,14 +28,41 @@ class Encodings(Workbench):
     def train(self, encoding: str, *options: str) -> None:
         self.save("log.csv", HEADER + lines(0, 400), encoding)
         self.write("job.toml", self.signet("init", "log.csv", "--label", "Gerät", *options).stdout)
+        self.simulate("--data", "log.csv", "--agents", "2", "--rounds", "100", "--export", "model.safetensors",
+                      *options)
+
+    def train_with_key(self) -> None:
+        self.train("cp1252", "--encoding", "windows-1252")
+        job = (self.folder / "job.toml").read_text()
+        self.write("job.toml", job.replace("[data]", '[data]\nencoding = "windows-1252"'))
         self.simulate("--data", "log.csv", "--agents", "2", "--rounds", "100", "--export", "model.safetensors")
 
     def classes(self, *command: str) -> list[str]:
         return [json.loads(line)["class"] for line in self.run_command([*command, "--json"]).stdout.splitlines()]
 
-    def test_the_encoding_reaches_the_job_and_the_model(self) -> None:
+    def test_init_leaves_the_encoding_to_each_board(self) -> None:
+        self.save("log.csv", HEADER + lines(0, 400), "cp1252")
+        done = self.signet("init", "log.csv", "--label", "Gerät", "--encoding", "windows-1252")
+        self.assertNotIn("encoding", done.stdout)
+        self.assertRegex(done.stderr, r'encoding = "windows-1252" .* agent\.toml')
+        self.write("job.toml", done.stdout)
+        self.assertRegex(self.signet("simulate", "job.toml", "--data", "log.csv", code=4).stderr, REMEDIES)
         self.train("cp1252", "--encoding", "windows-1252")
-        self.assertIn('\nencoding = "windows-1252"', (self.folder / "job.toml").read_text())
+        predict = ("signet", "predict", "model.safetensors", "new.csv")
+        for encoding, options in ("cp1252", "--encoding windows-1252"), ("utf-16", ""), ("utf-8", ""):
+            self.save("new.csv", HEADER + lines(400, 2), encoding)
+            self.assertEqual(self.classes(*predict, *options.split()), ["kühl", "heiß"], encoding)
+
+    def test_each_reading_of_a_simulation_has_its_encoding(self) -> None:
+        (self.folder / "boards").mkdir()
+        for name, first in ("boards/a.csv", 0), ("boards/b.csv", 400), ("test.csv", 800):
+            self.save(name, HEADER + lines(first, 400), "cp850")
+        for task, test in ("--label Gerät", "--test test.csv"), ("--anomalies", ""), ("--forecast Wärme --ahead 1", ""):
+            self.write("job.toml", self.signet("init", "boards", *task.split(), "--encoding", "cp850").stdout)
+            self.simulate("--boards", "boards", *test.split(), "--rounds", "20", "--plot", "a.svg", "--encoding", "cp850")
+
+    def test_the_encoding_of_a_job_reaches_its_model(self) -> None:
+        self.train_with_key()
         predict = ("signet", "predict", "model.safetensors", "new.csv")
         for encoding, options in ("cp1252", ""), ("utf-16", ""), ("utf-8", "--encoding utf-8"):
             self.save("new.csv", HEADER + lines(400, 2), encoding)
@@ -55,7 +82,7 @@ class Encodings(Workbench):
         self.assertEqual(json.loads(result.stdout)["accuracy"], 1)
 
     def test_a_followed_log_is_converted_once(self) -> None:
-        self.train("cp1252", "--encoding", "windows-1252")
+        self.train_with_key()
         for encoding, options in ("cp1252", ""), ("utf-16-be", "--encoding utf-16be"):
             self.save("new.csv", HEADER + lines(400, 2), encoding)
             service = Service(self, "model.safetensors", "new.csv", *options.split())
@@ -84,7 +111,8 @@ class Encodings(Workbench):
 
     def test_an_unknown_encoding_is_refused_where_it_is_named(self) -> None:
         self.train("utf-8")
-        for command in ["init", "log.csv"], ["predict", "model.safetensors"], ["evaluate", "model.safetensors", "-"]:
+        for command in (["init", "log.csv"], ["simulate", "job.toml"], ["predict", "model.safetensors"],
+                        ["evaluate", "model.safetensors", "-"], ["export", "model.safetensors", "--to", "a.onnx"]):
             self.assertIn("--encoding: is 'ansi-9'; allowed: a name that `iconv -l` lists",
                           self.signet(*command, "--encoding", "ansi-9", code=2).stderr)
         self.write("job.toml", (self.folder / "job.toml").read_text().replace("[data]", '[data]\nencoding = "ansi-9"'))

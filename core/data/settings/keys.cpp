@@ -312,8 +312,9 @@ std::vector<DataKey> make_keys() {
        .formats = {"csv"},
        .since = 10,
        .changes_inputs = true,
-       .help =
-           "Encoding of logs that have no byte order mark. A board's data.encoding overrides it.",
+       .help = "Encoding of the test data and of all boards' logs, unless they have a byte order "
+               "mark. If boards may differ, set data.encoding in each agent.toml instead, which "
+               "overrides this key.",
        .example = R"("windows-1252")",
        .default_text = "UTF-8",
        .may_change = true},
