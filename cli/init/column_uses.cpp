@@ -148,7 +148,7 @@ std::string objection_to(const SurveyedColumn& column, const InitCommand& comman
   const std::vector<double> values = column.known_values();
   if (values.empty()) return "it has no values";
   const auto [lowest, highest] = std::ranges::minmax(values);
-  if (command.anomalies) return "";  // A change of a constant is an anomaly.
+  if (command.anomalies) return "";  // See leave_out_slow_columns().
   // A switch that has always been on may show the first fault. Other constants are often set
   // points, whose change would be mistaken for a part of that fault.
   if (command.marks_periods() && lowest == 1) return "";
@@ -220,6 +220,11 @@ bool is_sparse(const InitCommand& command, const TableSurvey& survey) {
          2 * std::ranges::count_if(survey.columns, is_mostly_empty) > std::ssize(survey.columns);
 }
 
+std::string text_of(const Course& course) {
+  if (course.way == Course::Way::Stays) return "is constant";
+  return course.way == Course::Way::Rises ? "only rises" : "only falls";
+}
+
 class Chooser {
  public:
   Chooser(const InitCommand& command, const TableSurvey& survey)
@@ -247,6 +252,7 @@ class Chooser {
     if (series && !uses_.times.doubt.empty()) uses_.warnings.push_back(uses_.times.doubt);
     const std::size_t rows = label ? minority_rows(survey_.columns[*label]) : survey_.rows;
     for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
+    if (command_.anomalies) leave_out_slow_columns();
     if (auto valid = check_cells(); !valid) return valid.error();
     if (!series) choose_logarithms();
     uses_.many_features_matter = label && 5 * rows >= survey_.rows &&
@@ -304,17 +310,22 @@ class Chooser {
   /// "" unless later rows will lie outside the range of this column.
   std::string objection_to_course(const SurveyedColumn& column) {
     const bool counts = is_counter(column);
-    if (!counts && !only_rises(survey_, uses_.times, column)) return "";
+    const Course& course = courses_[&column] = course_of(survey_, uses_.times, column);
+    // A falling voltage or level is often what a prediction needs, but it would raise alarms.
+    const bool may_fall = !command_.anomalies && !command_.faults;
+    if (!counts && (!course.is_steady() || (course.way == Course::Way::Falls && may_fall)))
+      return "";
     const bool single_rows = !command_.anomalies && !command_.forecasts() && command_.window == 0;
     const auto label = first(ColumnUse::Label);
     if (single_rows && !names_clock(column) &&
         restarts_in_groups(survey_, column, label ? &survey_.columns[*label] : nullptr))
       return "";
     if (counts) return "it is a row number or a counter";
-    if (!single_rows || !uses_.times.columns.empty() || names_total(column)) return "it only rises";
+    if (!single_rows || !uses_.times.columns.empty() || names_total(column))
+      return "it " + text_of(course);
     uses_.warnings.push_back(
-        "the column " + quoted_text(column.name) +
-        " only rises, so future values will be outside the range seen in training. Leave it out "
+        "the column " + quoted_text(column.name) + " " + text_of(course) +
+        ", so future values will be outside the range seen in training. Leave it out "
         "with --ignore, unless you sorted the rows by this column");
     return "";
   }
@@ -348,6 +359,22 @@ class Chooser {
     }
     uses_.uses.push_back(reason.empty() ? use : ColumnUse::LeftOut);
     uses_.reasons.push_back(std::move(reason));
+  }
+
+  /// The next step of a battery or a set point would start an alarm that never ends. A switch stays
+  /// an input, and so do the columns of an idle machine, of which none varies.
+  void leave_out_slow_columns() {
+    const std::vector<std::size_t> features = uses_.with(ColumnUse::Feature);
+    const auto course = [this](std::size_t i) { return courses_[&survey_.columns[i]]; };
+    const auto varies = [&](std::size_t i) { return course(i).way == Course::Way::Varies; };
+    const bool is_idle = std::ranges::none_of(features, varies);
+    for (const std::size_t i : features) {
+      if (varies(i) || is_switch(survey_.columns[i]) ||
+          (is_idle && course(i).way == Course::Way::Stays))
+        continue;
+      uses_.uses[i] = ColumnUse::LeftOut;
+      uses_.reasons[i] = "it " + text_of(course(i));
+    }
   }
 
   /// Invalid text must not get into the job, or be the unseen reason why a column is left out. In a
@@ -384,6 +411,7 @@ class Chooser {
   const TableSurvey& survey_;
   bool is_sparse_ = is_sparse(command_, survey_);
   std::vector<std::optional<ColumnUse>> given_;  // by the command
+  std::map<const SurveyedColumn*, Course> courses_;
   ColumnUses uses_;
 };
 
@@ -436,9 +464,10 @@ std::vector<std::string> describe_uses(const TableSurvey& survey, const ColumnUs
   using namespace column_uses_detail;
   constexpr std::array kNames{"label", "target", "feature", "category",
                               "time",  "group",  "left out"};
-  std::size_t width = 0, features = 0;
+  constexpr std::string_view kNoName = "(no name)";
+  std::size_t width = survey.nameless_columns.empty() ? 0 : kNoName.size(), features = 0;
   std::vector<std::string> names = survey.names();
-  std::ranges::replace(names, std::string(), std::string("(no name)"));
+  std::ranges::replace(names, std::string(), std::string(kNoName));
   for (const std::string& name : names)
     width = std::max(width, std::min<std::size_t>(name.size(), 32));
   std::vector<std::string> lines;
@@ -448,6 +477,9 @@ std::vector<std::string> describe_uses(const TableSurvey& survey, const ColumnUs
                                 kNames[static_cast<std::size_t>(uses.uses[i])],
                                 details_of(survey, uses, i)));
   }
+  for (const std::size_t number : survey.nameless_columns)
+    lines.push_back(fmt::format("  {:<{}}  left out  column {} has no name; name it to use it",
+                                kNoName, width, number));
   if (features > kDescribedMax)
     lines.push_back("  and " + counted(features - kDescribedMax, "more feature"));
   return lines;

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <map>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -10,31 +12,101 @@
 #include "core/base/text.hpp"
 
 namespace signet {
+namespace counters_detail {
 
-bool only_rises(const TableSurvey& survey, const TableTimes& times, const SurveyedColumn& column) {
-  constexpr std::size_t kRisesMin = 10;
-  struct Series {
-    double last, most;
-  };
-  std::map<std::pair<std::ptrdiff_t, std::string_view>, Series> all;  // by board and group
-  std::size_t changes = 0, records = 0;
+using Series = std::vector<double>;
+
+/// The number of rows that may have a wrong time or reading.
+std::size_t few_of(std::size_t rows) {
+  return std::min<std::size_t>(5, rows / 100);
+}
+
+/// The values of each board and group, in the order of their times.
+std::vector<Series> series_of(const TableSurvey& survey, const TableTimes& times,
+                              const SurveyedColumn& column) {
+  std::map<std::pair<std::ptrdiff_t, std::string_view>, std::size_t> places;
+  std::vector<Series> all;
   for (std::size_t i = 0; i < survey.rows; ++i) {
     const std::size_t row = times.order.empty() ? i : times.order[i];
-    const double value = column.values[row];
-    if (std::isnan(value)) continue;
+    if (std::isnan(column.values[row])) continue;
     const auto& starts = survey.board_starts;
     std::string_view group;
     if (times.series) group = survey.columns[*times.series].cells[row];
-    Series& series =
-        all.try_emplace({std::ranges::upper_bound(starts, row) - starts.begin(), group},
-                        Series{value, value})
-            .first->second;
-    changes += value != series.last ? 1 : 0;
-    records += value > series.most ? 1 : 0;
-    series = {value, std::max(value, series.most)};
+    const auto [place, is_new] = places.try_emplace(
+        {std::ranges::upper_bound(starts, row) - starts.begin(), group}, all.size());
+    (is_new ? all.emplace_back() : all[place->second]).push_back(column.values[row]);
   }
-  // A meter may report 0 for a moment after a restart.
-  return records >= kRisesMin && 10 * records >= 9 * changes;
+  return all;
+}
+
+/// The length of the longest subsequence in which each value `follows` the previous one (Fredman,
+/// 1975).
+template <typename Follows>
+std::size_t longest_chain(const Series& values, Follows follows) {
+  Series ends;  // the best last value of a chain of each length
+  for (const double value : values) {
+    const auto end =
+        std::ranges::partition_point(ends, [&](double last) { return follows(value, last); });
+    (end == ends.end() ? ends.emplace_back() : *end) = value;
+  }
+  return ends.size();
+}
+
+/// Counts what fits a course, and what does not. `Beyond` orders two values in its direction.
+template <typename Beyond>
+struct Fit {
+  std::size_t steps = 0, bad_rows = 0, bad_values = 0, few = 0;
+
+  void add(Series series) {
+    const auto never_turns = [](double value, double last) { return !Beyond()(last, value); };
+    const std::size_t length = series.size();
+    bad_rows += length - longest_chain(series, never_turns);
+    few += few_of(length);
+    series.erase(std::unique(series.begin(), series.end()), series.end());
+    bad_values += series.size() - longest_chain(series, never_turns);
+    steps += longest_chain(series, Beyond()) - 1;
+  }
+
+  /// A bad value may last for many rows, as the 0 of a meter that restarts.
+  bool holds() const {
+    return bad_rows <= few || (Course{.steps = steps}.is_steady() && 9 * bad_values <= steps);
+  }
+};
+
+/// The number of steps in the direction of `Beyond`; none if the series do not keep to it.
+template <typename Beyond>
+std::optional<std::size_t> steps_towards(const std::vector<Series>& all) {
+  // Most columns turn so often that no chain need be searched.
+  std::size_t onwards = 0, back = 0, few = 0;
+  for (const Series& series : all) {
+    few += few_of(series.size());
+    for (std::size_t i = 1; i < series.size(); ++i) {
+      onwards += Beyond()(series[i], series[i - 1]) ? 1 : 0;
+      back += Beyond()(series[i - 1], series[i]) ? 1 : 0;
+    }
+  }
+  if (back > 2 * few + onwards / 4) return std::nullopt;
+  Fit<Beyond> fit;
+  for (const Series& series : all) fit.add(series);
+  return fit.holds() ? std::optional(fit.steps) : std::nullopt;
+}
+
+}  // namespace counters_detail
+
+Course course_of(const TableSurvey& survey, const TableTimes& times, const SurveyedColumn& column) {
+  using namespace counters_detail;
+  const std::vector<Series> all = series_of(survey, times, column);
+  const auto rises = steps_towards<std::greater<>>(all), falls = steps_towards<std::less<>>(all);
+  if (rises && falls) return {Course::Way::Stays};
+  if (rises) return {Course::Way::Rises, *rises};
+  return falls ? Course{Course::Way::Falls, *falls} : Course();
+}
+
+bool is_switch(const SurveyedColumn& column) {
+  const std::vector<double> values = column.known_values();
+  const auto is_other = [](double value) { return value != 0 && value != 1; };
+  return std::cmp_less_equal(std::ranges::count_if(values, is_other),
+                             counters_detail::few_of(values.size()));
 }
 
 void find_meter_zeros(TableSurvey& survey, const TableTimes& times, std::size_t column) {
@@ -42,7 +114,8 @@ void find_meter_zeros(TableSurvey& survey, const TableTimes& times, std::size_t 
     SurveyedColumn rest;
     rest.values = one.values;
     std::ranges::replace(rest.values, 0.0, double{NAN});
-    return only_rises(survey, times, rest);
+    const Course course = course_of(survey, times, rest);
+    return course.way == Course::Way::Rises && course.is_steady();
   };
   const SurveyedColumn& meter = survey.columns[column];
   std::size_t falls = 0;

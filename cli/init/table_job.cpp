@@ -1,6 +1,8 @@
 #include "cli/init/table_job.hpp"
 
 #include <algorithm>
+#include <set>
+#include <string_view>
 #include <utility>
 
 #include "cli/init/column_uses.hpp"
@@ -186,6 +188,18 @@ class TableDrafter {
       add("known_file", config::toml_text(name_part(*command_.known_file)), "beside each log");
   }
 
+  /// False if data.ignore cannot tell the other columns from the features: one has no name, or
+  /// shares its name in the header with a feature. A first column without a name is never an input.
+  bool can_name_the_rest() const {
+    const std::vector<std::string> all = survey_.names(), inputs = names(ColumnUse::Feature);
+    const std::set<std::string_view> columns(all.begin(), all.end());
+    const auto may_be_repeated = [&](std::string_view name) {
+      return name.contains('.') && columns.contains(name.substr(0, name.rfind('.')));
+    };
+    return survey_.nameless_columns.upper_bound(1) == survey_.nameless_columns.end() &&
+           std::ranges::none_of(inputs, may_be_repeated);
+  }
+
   /// A list of features also fits boards with further columns.
   void add_inputs() {
     std::vector<std::string> listed = names(ColumnUse::Feature);
@@ -197,9 +211,9 @@ class TableDrafter {
     logarithms.reserve(uses_.logarithms.size());
     for (const std::size_t i : uses_.logarithms) logarithms.push_back(survey_.columns[i].name);
     // Sensors come and go, so they are always listed.
-    if (!listed.empty() &&
-        (listed.size() <= kListedMax || survey_.table.interval_ms > 0 ||
-         survey_.has_later_columns || command_.known_file || !logarithms.empty())) {
+    if (!listed.empty() && (listed.size() <= kListedMax || survey_.table.interval_ms > 0 ||
+                            survey_.has_later_columns || command_.known_file ||
+                            !logarithms.empty() || !can_name_the_rest())) {
       add("features", toml_items(toml_features(listed, logarithms)));
     } else {
       std::vector<std::string> ignored = names(ColumnUse::LeftOut);

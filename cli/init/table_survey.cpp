@@ -78,23 +78,22 @@ class Collector {
         name != start->header.end())
       return invalid_name(reading, *start, *name);
     survey_.file_starts.push_back(survey_.rows);
-    use_columns(*found, begins_with_dates(*start));
+    use_columns(*found, start->header, begins_with_dates(*start));
     const Status read = table->read_records([&](const CsvRecord& r) { return add(reading, r); },
                                             [] { return Status(); });
     return is_full_ ? Status() : read;
   }
 
-  /// Repeated names get numbers, and files may differ in letter case, as for features.
-  void use_columns(const TableColumns& found, bool keeps_first) {
+  /// Files may differ in letter case, as for features.
+  void use_columns(const TableColumns& found, const Cells& header, bool keeps_first) {
     places_.clear();
-    names_.clear();
-    std::map<std::string, std::size_t> repetitions, spellings;
+    // R's row names have no cell in the header.
+    names_.assign(found.all.size() - header.size(), "");
+    names_.insert(names_.end(), header.begin(), header.end());
+    std::map<std::string, std::size_t> spellings;
     for (const TableColumn& column : found.all) {
-      names_.push_back(column.name);
-      const std::size_t again = repetitions[column.name]++;
-      const std::string name = column.name + (again > 0 ? "." + std::to_string(again) : "");
-      const bool named = !column.name.empty() && !column.name.starts_with("Unnamed: ");
-      const bool is_kept = named || (keeps_first && places_.empty());
+      const std::string& name = column.name;
+      const bool is_kept = !is_nameless(name) || (keeps_first && places_.empty());
       places_.push_back(is_kept ? place_of(name, spellings[lower_case(name)]++) : kNone);
     }
     while (!places_.empty() && places_.back() == kNone) places_.pop_back();
@@ -131,12 +130,19 @@ class Collector {
            (std::ranges::any_of(fields, is_value) && !std::ranges::equal(fields, names_));
   }
 
+  void note_nameless(const std::vector<std::string_view>& fields) {
+    for (std::size_t i = 0; i < std::min(fields.size(), names_.size()); ++i)
+      if ((i >= places_.size() || places_[i] == kNone) && !is_missing(trimmed(fields[i])))
+        survey_.nameless_columns.insert(i + 1);
+  }
+
   /// An error ends the reading when there are enough rows.
   Status add(const Reading& reading, const CsvRecord& record) {
     is_full_ = has_enough();
     if (is_full_) return Error{ErrorKind::Full, ""};
     if (!is_row(record.fields)) return {};
     ++survey_.rows;
+    note_nameless(record.fields);
     for (SurveyedColumn& column : survey_.columns) column.cells.emplace_back();
     for (std::size_t i = 0; i < places_.size(); ++i) {
       const std::string_view text = trimmed(record.fields[i]);
@@ -158,8 +164,8 @@ class Collector {
   std::map<std::pair<std::string, std::size_t>, std::size_t> known_;
   std::set<std::size_t> own_;        // the columns of this board
   std::vector<std::size_t> places_;  // in the survey, of this file's columns
-  Cells names_;
-  std::string first_boards_file_;  // "" while that board is read
+  Cells names_;                      // as they are written
+  std::string first_boards_file_;    // "" while that board is read
   bool is_full_ = false;
 };
 

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -46,6 +47,8 @@ struct SurveyedColumn {
 struct TableSurvey {
   /// In the order of the first file. Only a first column of dates may lack a name.
   std::vector<SurveyedColumn> columns;
+  /// The numbers, from 1, of the further columns that have values but no name.
+  std::set<std::size_t> nameless_columns;
   std::size_t rows = 0;
   std::vector<std::size_t> board_starts, file_starts;  ///< their first rows
   bool is_whole = true;                                ///< there are no more rows

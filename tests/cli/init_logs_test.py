@@ -3,6 +3,7 @@
 import json
 import os
 import random
+import re
 import subprocess
 import sys
 import tomllib
@@ -46,6 +47,54 @@ class InitOnLogs(Workbench):
             self.assertRegex(self.log, "used +left out +it only rises")
             self.assertEqual(self.data("a.csv", "--target", "a")["features"], ["today", "b"])
             self.assertEqual(self.data("a.csv", "--forecast", "used", "--ahead", "1h")["features"][0], "used")
+
+    def test_a_few_bad_rows_do_not_hide_a_meter(self) -> None:
+        spoils = [lambda row: ["1970-01-01 00:01:00", *row[1:]], lambda row: ["2025-13-45 99:00:00", *row[1:]],
+                  lambda row: [row[0], 65535, *row[2:]], lambda row: [row[0], 0, *row[2:]]]
+        for rows_per_step in 1, 90:
+            for chosen in [*([spoil] for spoil in spoils), spoils]:
+                rows = [[at(300 * i), 700 + i // rows_per_step / 4, i % 288 // 12, self.noise()] for i in range(1500)]
+                for spoil, place in zip(chosen, self.draw.sample(range(50, 1450), 4)):
+                    rows[place] = spoil(rows[place])
+                self.write_table("a.csv", ["time", "used", "hour", "a"], rows)
+                self.assertEqual(self.data("a.csv", "--anomalies")["features"], ["hour", "a"])
+                self.assertEqual(self.data("a.csv", "--target", "a")["features"], ["hour"])
+
+    def test_an_anomaly_job_leaves_out_batteries_but_not_switches(self) -> None:
+        header = ["time", "full", "own", "slow", "volts", "glitch", "flicker", "on", "off", "once", "a"]
+        for board, level in ("a", 3000), ("b", 2710):
+            self.write_table(f"boards/{board}.csv", header,
+                             ([at(300 * i), 100, level, 97 - i // 700, level - i // 9, 0 if i == 500 else 88,
+                               87 + i // 40 % 3, 1, 0, int(i < 900), self.noise()] for i in range(1500)))
+        self.assertEqual(self.data("boards", "--anomalies")["features"], ["flicker", "on", "off", "once", "a"])
+        for line in "full +left out +it is constant", "own +left out +it is constant", "slow +left out +it only falls":
+            self.assertRegex(self.log, line)
+        self.assertIn("volts", self.data("boards", "--target", "a")["features"])
+
+    def test_a_header_may_repeat_its_names(self) -> None:
+        def row(i: int) -> list[object]:
+            inside = self.noise()
+            return [at(60 * i), inside, 2 * inside + 100, "", self.noise(5), at(60 * i + 2)]
+
+        self.write_table("a.csv", ["time", "t", "t", "t", "t.1", "time"], map(row, range(400)))
+        self.assertEqual(self.data("a.csv", "--target", "t", "--ignore", "t.2")["features"], ["t.1"])
+        self.assertEqual(self.data("a.csv", "--target", "t.2")["features"], ["t", "t.1"])
+        self.assertRegex(self.log, "t.3 +left out +it has no values")
+        self.simulate("--data", "a.csv", "--agents", "1", "--rounds", "300", "--export", "m.safetensors")
+        self.write_table("new.csv", ["time", "t", "t", "t", "t.1", "time"], [[at(0), 21, "", "", 5, at(2)]])
+        self.assertAlmostEqual(float(self.predict("m.safetensors", "new.csv")[0]["t.2"]), 142, delta=0.5)
+
+    def test_a_column_without_a_name_is_reported_and_left_out(self) -> None:
+        for others in 2, 70:
+            self.write_table("a.csv", ["y", "", *(f"x{i}" for i in range(others)), "", ""],
+                             ([*(self.noise() for _ in range(others + 3)), ""] for _ in range(200)))
+            self.assertEqual(len(self.data("a.csv", "--target", "y")["features"]), others)
+            self.assertEqual(re.findall(r"left out +column (\d+) has no name", self.log), ["2", str(others + 3)])
+
+    def test_a_wide_table_lists_its_features_if_one_repeats_the_name_of_the_target(self) -> None:
+        self.write_table("a.csv", ["y", "y", *(f"x{i}" for i in range(70))],
+                         ([self.noise() for _ in range(72)] for _ in range(200)))
+        self.assertEqual(self.data("a.csv", "--target", "y")["features"][:2], ["y.1", "x0"])
 
     def test_the_meters_of_machines_that_take_turns_rise_too(self) -> None:
         self.write_table("a.csv", ["time", "machine", "used", "a", "y"],
