@@ -41,9 +41,7 @@ void merge_inputs(const ModelCard& board, float share, ModelCard& all) {
   if (board.rests_at_zero != all.rests_at_zero) all.rests_at_zero.clear();
   all.rows.recording_rows_max =
       std::max(all.rows.recording_rows_max, board.rows.recording_rows_max);
-  for (const std::string& column : board.rows.mostly_empty)
-    if (std::ranges::count(all.rows.mostly_empty, column) == 0)
-      all.rows.mostly_empty.push_back(column);
+  add_gaps(board.rows.usual_gaps, all.rows.usual_gaps);
   if (board.seen.low.empty()) return;
   if (all.seen.low.empty()) {
     all.seen = board.seen;

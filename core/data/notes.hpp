@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/data/summary.hpp"
+#include "core/data/usual_gaps.hpp"
 
 namespace signet {
 
@@ -16,8 +17,7 @@ struct RowTraits {
   std::int64_t interval_ms = 0;
   std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
   std::uint64_t recording_rows_max = 0;           ///< with data.recordings = "whole"; 0: unknown
-  /// For a model of faults: the columns that have no value in over half of the rows.
-  std::vector<std::string> mostly_empty = {};
+  UsualGaps usual_gaps = {};                      ///< for a model of faults or anomalies
 
   bool operator==(const RowTraits&) const = default;
 };

@@ -13,7 +13,7 @@ namespace signet {
 namespace {
 
 // features | labels | targets | record | length and digest of the record, kMagic
-constexpr std::uint64_t kMagic = 0x3161746164676973;  // "sigdata1"
+constexpr std::uint64_t kMagic = 0x3261746164676973;  // "sigdata2"
 struct Trailer {
   std::uint64_t record_bytes = 0, record_digest = 0, magic = kMagic;
 };
@@ -64,7 +64,7 @@ void for_each_field(Fields& record, Each& each) {
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
   // Windows, which have an interval and slow rows, are not saved.
-  each(words), each(traits.units), each(traits.mostly_empty);
+  each(words), each(traits.units), each(traits.usual_gaps);
   // The whole log is saved, so no samples are left out near alarms.
   each(stretch_ms), each(times_ms);
   auto& [is_marked, groups, has_local_times, has_replaced_values] = marks;
@@ -87,10 +87,10 @@ class RecordWriter {
       put_all(std::as_bytes(std::span(items)));
     }
   }
-  template <typename T>
-  void operator()(const std::map<std::string, T>& by_column) {
-    put(by_column.size());
-    for (const auto& [column, value] : by_column) (*this)(column), (*this)(value);
+  template <typename Key, typename T>
+  void operator()(const std::map<Key, T>& entries) {
+    put(entries.size());
+    for (const auto& [key, value] : entries) (*this)(key), (*this)(value);
   }
 
  private:
@@ -126,11 +126,11 @@ class RecordReader {
       take(std::as_writable_bytes(std::span(items)));
     }
   }
-  template <typename T>
-  void operator()(std::map<std::string, T>& by_column) {
+  template <typename Key, typename T>
+  void operator()(std::map<Key, T>& entries) {
     for (std::size_t left = count_of(2 * sizeof(std::uint64_t)); left > 0; --left) {
-      std::string column;
-      (*this)(column), (*this)(by_column[column]);
+      Key key{};
+      (*this)(key), (*this)(entries[key]);
     }
   }
 

@@ -1,5 +1,5 @@
 add_library(signet_input STATIC
-  description.cpp forecast_targets.cpp known_table.cpp load.cpp log_order.cpp trained_inputs.cpp
+  description.cpp forecast_targets.cpp gap_counter.cpp known_table.cpp load.cpp log_order.cpp trained_inputs.cpp
   outliers.cpp reading.cpp repeated_rows.cpp rotated_logs.cpp row_codec.cpp
   row_intervals.cpp sizes.cpp sources.cpp stream.cpp survey.cpp time_zone.cpp
   arrays/feature_array.cpp arrays/idx_file.cpp arrays/npy_file.cpp arrays/npy_header.cpp

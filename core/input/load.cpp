@@ -22,6 +22,7 @@
 #include "core/input/features/step.hpp"
 #include "core/input/forecast_targets.hpp"
 #include "core/input/formats/format.hpp"
+#include "core/input/gap_counter.hpp"
 #include "core/input/outliers.hpp"
 #include "core/input/periods/log_periods.hpp"
 #include "core/input/rotated_logs.hpp"
@@ -60,6 +61,7 @@ class DatasetBuilder final : public RowSink {
   Status add(InputRow& row) override {
     ++notes_.lines;
     if (row.problem && !reading_.source.is_history) leave_out(row);
+    if (needs_gaps_) note_gaps(row);
     row.ends_sample = row.ends_sample && !reading_.source.is_history;
     const bool usable = !row.problem && !row.is_blank && (forecasts_ || reading_.is_answered(row));
     unanswered_ += !row.problem && !row.is_blank && !usable ? 1 : 0;
@@ -74,7 +76,6 @@ class DatasetBuilder final : public RowSink {
     if (spec_.series.stretch_ms > 0 || has_marks_) note_origin(row);
     if (has_marks_) note_mark(row);
     if (!recordings_.empty()) note_clip(row);
-    if (may_be_of_faults_) note_empty_cells(row);
     if (reading_.has_labels()) rows_.labels.push_back(row.label);
     if (targets_count_ > 0) {
       values_.assign(row.targets.begin(), row.targets.end());
@@ -102,9 +103,7 @@ class DatasetBuilder final : public RowSink {
     if (unanswered_ > 0) notes_.remarks.push_back(unanswered_text() + ", and give no sample");
     if (training && format_.supports("outliers"))
       if (auto done = treat_outliers(); !done) return done.error();
-    for (std::size_t i = 0; i < empty_leads_.size(); ++i)
-      if (empty_leads_[i] > 0) notes_.rows.mostly_empty.push_back(notes_.columns[i]);
-    std::ranges::sort(notes_.rows.mostly_empty);
+    notes_.rows.usual_gaps = gaps_.usual_gaps(notes_.columns);
     auto samples = make_samples(training);
     if (!samples) return samples.error();
     if (forecasts_)
@@ -203,12 +202,12 @@ class DatasetBuilder final : public RowSink {
     if (row.time && row.time->has_date) marks_.has_local_times = !row.time->has_offset;
   }
 
-  void note_empty_cells(const InputRow& row) {
+  /// Counts the same rows as the checks of a model's data, even those that give no sample.
+  void note_gaps(const InputRow& row) {
     const auto* values = std::get_if<std::span<const float>>(&row.features);
-    if (values == nullptr || values->size() != notes_.columns.size()) return;
-    empty_leads_.resize(values->size());
-    for (std::size_t i = 0; i < values->size(); ++i)
-      empty_leads_[i] += std::isnan((*values)[i]) ? 1 : -1;
+    if (values != nullptr && !values->empty() && values->size() == notes_.columns.size() &&
+        !row.problem && !row.is_filled)
+      gaps_.add(row.group, *values);
   }
 
   void note_clip(const InputRow& row) {
@@ -387,16 +386,15 @@ class DatasetBuilder final : public RowSink {
   std::vector<float> values_;
   bool forecasts_ = spec_.series.forecasts() && reading_.options.answers;
   bool has_marks_ = reading_.has_labels() && takes_labels_from_periods(spec_);
-  // A board may take its levels from a log without labels.
-  bool may_be_of_faults_ =
-      is_of_faults(spec_) || (spec_.classes == 0 && spec_.target_columns.empty());
+  // Anomaly jobs have no answers, and a board may take its levels from a log without labels.
+  bool needs_gaps_ = is_of_faults(spec_) || (spec_.classes == 0 && spec_.target_columns.empty());
   SampleMarks marks_;                   // of each row
   PackedNumbers times_ms_, last_rows_;  // of each row, and of each window
   std::optional<std::int64_t> time_ms_;
   PeriodFinder periods_;
   std::vector<bool> is_needed_;  // like times_ms_; see Period::needs()
   std::vector<SoundFile> recordings_;
-  std::vector<std::int64_t> empty_leads_;  // of each column: its empty cells minus its values
+  GapCounter gaps_;
   std::optional<Error> first_problem_;
   std::uint64_t expected_, seen_ = 0, unanswered_ = 0, torn_ = 0;
   std::size_t targets_count_ = 0, stored_ = 0;

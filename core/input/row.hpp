@@ -62,7 +62,7 @@ struct InputRow {
   // Only if a model is applied:
   bool is_blank = false;              ///< no input has a value, so the row ends no sample
   std::uint64_t digest = 0;           ///< of its group and its inputs, without those from its time
-  std::string_view dead_column = {};  ///< see TrainedInputs::live_columns; "": none
+  std::string_view dead_column = {};  ///< see usual_gaps.hpp; "": none
 
   bool has_features() const {
     return std::visit([](auto values) { return !values.empty(); }, features);

@@ -125,12 +125,6 @@ class SampleBatcher final : public RowSink {
     }
     if (const char* why = row.problem ? nullptr : why_unusable(row, was_complete))
       return skip(row.line, why);
-    if (row.ends_sample && !row.dead_column.empty() && !reading_.source.is_history &&
-        sink_.calls_normal(std::span(features_).subspan(start))) {
-      features_.resize(start);
-      return skip(row.line, "column " + quoted_text(row.dead_column) +
-                                " has no values, and may hide a fault; check its sensor");
-    }
     if (row.ends_sample) {
       SamplePlace place{row.line,
                         std::string(row.group),
@@ -139,10 +133,19 @@ class SampleBatcher final : public RowSink {
                         std::string(row.time ? "" : row.time_text),
                         row.series_ms,
                         row.series_rows,
-                        !std::exchange(group.has_samples, true),
+                        !group.has_samples,
                         row.digest,
                         recent_digest_,
                         row.step_unit_ms};
+      if (!row.dead_column.empty() && !reading_.source.is_history) {
+        place.dead_column = row.dead_column;
+        if (auto passed = pass_on_before(start); !passed) return passed;
+        if (sink_.calls_normal(features_, place)) {
+          features_.clear();
+          return skip(row.line, dead_column_text(place));
+        }
+      }
+      group.has_samples = true;
       if (later_) {
         later_->hold(row.series, file_, std::exchange(features_, {}), std::move(place));
       } else {
@@ -190,6 +193,16 @@ class SampleBatcher final : public RowSink {
       if (auto passed = pass_batch(samples[i].file); !passed) return passed;
     }
     return {};
+  }
+
+  /// Passes on all samples but the one whose features begin at `start`.
+  Status pass_on_before(std::size_t start) {
+    const auto newest = std::span(features_).subspan(start);
+    std::vector<float> kept(newest.begin(), newest.end());
+    features_.resize(start);
+    Status passed = pass_on();
+    features_ = std::move(kept);
+    return passed;
   }
 
   Status pass_batch(const std::string& file) {
@@ -281,6 +294,11 @@ struct AllFeatures final : SampleSink {
 };
 
 }  // namespace
+
+std::string dead_column_text(const SamplePlace& place) {
+  return "column " + quoted_text(place.dead_column) +
+         " has no values, and may hide a fault; check its sensor";
+}
 
 Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::string>& paths,
                                 const DataFiles& files) {

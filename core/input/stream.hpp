@@ -34,7 +34,11 @@ struct SamplePlace {
   std::uint64_t digest = 0, recent_digest = 0;
   std::int64_t step_unit_ms = 1;  ///< see InputRow
   KnownShare known = KnownShare::Complete;
+  std::string dead_column = {};  ///< see InputRow
 };
+
+/// Why a sample with a dead column gets no answer.
+std::string dead_column_text(const SamplePlace& place);
 
 inline constexpr std::size_t kRecentRows = 8;
 
@@ -62,7 +66,10 @@ class SampleSink {
   virtual const TrainedInputs* trained() const { return nullptr; }
   /// Asked for a sample with a dead column, which is unusable if the model calls it normal: its
   /// missing value is filled in with a healthy one. A fault that other columns show is still named.
-  virtual bool calls_normal(std::span<const float> /*inputs*/) { return false; }
+  /// All earlier samples have been added.
+  virtual bool calls_normal(std::span<const float> /*inputs*/, const SamplePlace& /*place*/) {
+    return false;
+  }
   /// If not null, it has values of data.known, which take precedence over those of later rows.
   virtual const KnownTable* known_table() { return nullptr; }
   /// True for rows that are only read for the sake of later ones. They get no warnings.

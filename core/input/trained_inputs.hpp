@@ -31,9 +31,7 @@ struct TrainedInputs {
   RowTraits rows = {};
   std::vector<TrainedRange> ranges = {};  ///< for each column of a row; empty: unknown
   bool keeps_empty_rows = false;          ///< a row without any value is a sample
-  /// In a job for faults: the columns that usually have a value. Such a column is *dead* while it
-  /// has had none for several rows of a group.
-  std::vector<std::string> live_columns = {};
+  bool watches_gaps = false;              ///< columns can be dead; see usual_gaps.hpp
 };
 
 }  // namespace signet

@@ -42,8 +42,9 @@ class AnswerStream {
   /// For samples that only later answers need. It saves the time for their intervals.
   Predictions recall(std::vector<float> features, std::span<const SamplePlace> places);
 
-  /// See SampleSink::calls_normal(). It changes no later answer.
-  bool calls_normal(std::span<const float> inputs);
+  /// See SampleSink::calls_normal(). If it is true, the sample must not be answered too, because
+  /// the alarms have counted it.
+  bool calls_normal(std::span<const float> inputs, const SamplePlace& place);
 
   Intervals& intervals() { return intervals_; }
   const Alarms& alarms() const { return alarms_; }
@@ -74,6 +75,9 @@ class AnswerReader : public SampleSink {
 
   AnswerReader(Predictor& predictor, const AnswerOptions& options, Visit visit);
 
+  /// Visits the answers that a dead column may have falsified, too.
+  void fill_dead_columns() { fills_dead_columns_ = true; }
+
   /// Fails like stream_samples().
   Status read(const Sources& sources, const DataFiles& files, bool wants_times = false) {
     wants_times_ = wants_times;
@@ -88,10 +92,12 @@ class AnswerReader : public SampleSink {
     return {};
   }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
-  bool calls_normal(std::span<const float> inputs) override { return stream_.calls_normal(inputs); }
+  bool calls_normal(std::span<const float> inputs, const SamplePlace& place) override {
+    return !fills_dead_columns_ && stream_.calls_normal(inputs, place);
+  }
   bool wants_times() const override { return wants_times_; }
 
-  bool wants_times_ = false;
+  bool wants_times_ = false, fills_dead_columns_ = false;
   DataSpec spec_;
   std::optional<TrainedInputs> trained_;
   AnswerStream stream_;

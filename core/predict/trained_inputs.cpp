@@ -113,24 +113,6 @@ class RangeFinder {
   std::map<std::string, std::size_t> places_;  // of the inputs, by their names
 };
 
-std::vector<std::string> live_columns(const ModelCard& card) {
-  if (!is_of_faults(card.data)) return {};
-  const bool derives = card.data.series.derives();
-  std::vector<std::string> columns =
-      derives ? source_columns(card.data, card.feature_names) : card.feature_names;
-  std::erase_if(columns, [&](const std::string& column) {
-    // Files up to 0.11 show only which inputs never had a value.
-    const auto input = static_cast<std::size_t>(
-        std::ranges::find(card.feature_names, derives ? derived_name(column, "last") : column) -
-        card.feature_names.begin());
-    const bool had_no_value =
-        !card.seen.low.empty() && input < card.feature_names.size() &&
-        !has_range(card.seen, input * (card.inputs_count() / card.columns_count()));
-    return had_no_value || std::ranges::count(card.rows.mostly_empty, column) > 0;
-  });
-  return columns;
-}
-
 }  // namespace trained_inputs_detail
 
 std::vector<TrainedRange> input_limits(const ModelCard& card) {
@@ -147,8 +129,7 @@ std::vector<TrainedRange> input_limits(const ModelCard& card) {
 std::optional<TrainedInputs> trained_inputs(const ModelCard& card) {
   const trained_inputs_detail::RangeFinder finder(card);
   if (!data_key("missing").is_for(card.data.format)) return std::nullopt;
-  TrainedInputs inputs{.rows = card.rows,
-                       .live_columns = trained_inputs_detail::live_columns(card)};
+  TrainedInputs inputs{.rows = card.rows, .watches_gaps = card.watches_gaps()};
   const SeriesSpec& series = card.data.series;
   // The score of running inputs tells how unusual they are.
   if (series.derive == Derive::Running) return inputs;

@@ -42,7 +42,7 @@ class ModelCheckStep final : public RowFilter {
     const bool is_new = !reading().is_old(row.line);
     empty_ += is_empty && is_new ? 1 : 0;
     if (!is_empty) check(row, is_new);
-    if (!reading().options.trained->live_columns.empty()) find_dead_column(row, is_new);
+    if (reading().options.trained->watches_gaps) find_dead_column(row, is_new);
     if (spec().series.derive == Derive::Statistics) clip_wild_cells(row);
     return RowFilter::add(row);
   }
@@ -51,7 +51,8 @@ class ModelCheckStep final : public RowFilter {
   Status idle() override {
     Status passed = RowFilter::idle();
     for (Column& column : columns_) {
-      if (column.is_dead && !column.is_live && !std::exchange(column.told_dead, true))
+      if (column.is_silent && !std::exchange(column.told_silent, true) &&
+          dead_after("", column) == kEndlessGap)
         reading().warn("column " + quoted_text(column.name) + " has had no value for " +
                        counted(column.missing_run, "row") +
                        ", so predictions are unreliable; check the sensor and the column name");
@@ -88,18 +89,18 @@ class ModelCheckStep final : public RowFilter {
   }
 
  private:
-  static constexpr std::uint64_t kDeadAfterRows = 10, kQuietRows = 1000;
+  static constexpr std::uint64_t kQuietRows = 1000;
   static constexpr std::size_t kNamedMax = 5;
 
   using NumberedRow = std::pair<std::size_t, std::vector<float>>;  // numbered within its series
 
   struct Column {
     std::string name;
+    std::string feature;  ///< differs from `name` for a category
     std::size_t place = 0;
     bool has_range = true;
-    bool is_live = false;  ///< see TrainedInputs::live_columns
     std::uint64_t missing = 0, missing_run = 0, outside = 0, told_outside = 0, quiet_until = 0;
-    bool is_dead = false, told_dead = false;
+    bool is_silent = false, told_silent = false;
     float example = 0;  ///< the last value outside
     TrainedRange range = {};
 
@@ -107,7 +108,7 @@ class ModelCheckStep final : public RowFilter {
   };
 
   struct Silence {
-    std::uint64_t rows = 0;
+    std::uint64_t rows = 0, dead_after = kDeadAfterRowsMin;
     bool is_told = false;
   };
 
@@ -121,10 +122,15 @@ class ModelCheckStep final : public RowFilter {
       if (!words.empty()) categories[column + "=" + words.front()] = column;
     for (std::size_t i = 0; i < width_; ++i) {
       const std::string name = i < layout.columns.size() ? layout.columns[i] : std::to_string(i);
-      const bool is_live = std::ranges::count(reading().options.trained->live_columns, name) > 0;
-      if (!computed.contains(name)) columns_.push_back({name, i, true, is_live});
-      if (categories.contains(name)) columns_.push_back({categories[name], i, false, is_live});
+      if (!computed.contains(name)) columns_.push_back({name, name, i, true});
+      if (categories.contains(name)) columns_.push_back({categories[name], name, i, false});
     }
+  }
+
+  std::uint64_t dead_after(std::string_view group, const Column& column) const {
+    const TrainedInputs& trained = *reading().options.trained;
+    if (!trained.watches_gaps) return kEndlessGap;
+    return dead_after_rows(usual_gap(trained.rows.usual_gaps, group, column.feature));
   }
 
   /// The sensor of one device may die while those of the others report, so each group counts alone.
@@ -133,15 +139,19 @@ class ModelCheckStep final : public RowFilter {
     silences.resize(columns_.size());
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       Silence& silence = silences[i];
-      silence.rows = columns_[i].is_live && std::isnan(measured_[i]) ? silence.rows + 1 : 0;
+      silence.rows = std::isnan(measured_[i]) ? silence.rows + 1 : 0;
       silence.is_told = silence.is_told && (silence.rows > 0 || !reading().options.is_followed);
-      if (silence.rows < kDeadAfterRows || !is_new || row.is_blank) continue;
+      // A service may get a model with other gaps at any row.
+      if (silence.rows == kDeadAfterRowsMin || silence.rows >= silence.dead_after)
+        silence.dead_after = dead_after(row.group, columns_[i]);
+      if (silence.rows < silence.dead_after || !is_new || row.is_blank) continue;
       if (row.dead_column.empty()) row.dead_column = columns_[i].name;
       if (!std::exchange(silence.is_told, true) && !reading().source.is_history)
         reading().warn("column " + quoted_text(columns_[i].name) +
                        (row.group.empty() ? "" : " of " + quoted_text(row.group)) +
-                       " has had no value for " + counted(kDeadAfterRows, "row") +
-                       " or more, so no row is called " + spec().normal_class +
+                       " has had no value for " + counted(silence.dead_after, "row") +
+                       " or more, so no row is called " +
+                       (spec().normal_class.empty() ? "normal" : spec().normal_class) +
                        " until it has one again; check the sensor and the column name");
     }
   }
@@ -158,9 +168,9 @@ class ModelCheckStep final : public RowFilter {
       Column& column = columns_[i];
       const bool is_missing = std::isnan(measured_[i]);
       column.missing_run = is_missing ? column.missing_run + 1 : 0;
-      column.is_dead = is_new && column.missing_run >= kDeadAfterRows;
+      column.is_silent = is_new && column.missing_run >= kDeadAfterRowsMin;
       // A sensor that reports rarely is named once.
-      column.told_dead = column.told_dead && (is_missing || column.missing * 2 > rows_);
+      column.told_silent = column.told_silent && (is_missing || column.missing * 2 > rows_);
       column.missing += is_missing && is_new ? 1 : 0;
       if (!is_new || !column.has_range || ranges.size() != width_) continue;
       const TrainedRange& range = ranges[column.place];

@@ -16,6 +16,7 @@
 #include "core/data/settings/steps.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/data_card.hpp"
+#include "core/model/file/gaps_card.hpp"
 #include "core/model/file/past_errors_text.hpp"
 #include "core/model/layers/layer_type.hpp"
 #include "core/model/shape.hpp"
@@ -213,7 +214,6 @@ void read_traits(CardReader& reader, RowTraits& rows) {
   }
   if (reader.find("longest_recording") != nullptr)
     rows.recording_rows_max = reader.count("longest_recording");
-  rows.mostly_empty = reader.names("mostly_empty");
   if (reader.find("units") == nullptr) return;
   const Json units = reader.json("units");
   if (!units.is_object()) return reader.malformed("units", "is not a JSON object");
@@ -357,6 +357,11 @@ std::size_t ModelCard::errors_count() const {
   return main_steps(steps).size() * (model.outputs / steps);
 }
 
+bool ModelCard::watches_gaps() const {
+  return !ignores_gaps && data.format == "csv" &&
+         (is_of_faults(data) || model.loss == LossKind::Reconstruction);
+}
+
 std::size_t ModelCard::inputs_count() const {
   return count_elements(model.input).value_or(0);
 }
@@ -415,7 +420,7 @@ Metadata to_metadata(const ModelCard& card) {
   if (card.rows.recording_rows_max > 0)
     metadata.emplace_back("longest_recording", std::to_string(card.rows.recording_rows_max));
   if (!card.rows.units.empty()) metadata.emplace_back("units", print_json(Json(card.rows.units)));
-  add_names(metadata, "mostly_empty", card.rows.mostly_empty);
+  add_usual_gaps(metadata, card);
   add_names(metadata, "classes", card.class_names);
   add_data_settings(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);
@@ -461,6 +466,7 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
   }
   if (!reader.error()) read_numbers(reader, card);
   if (!reader.error()) check_card(reader, card);
+  if (!reader.error()) read_usual_gaps(reader, card);
   if (!reader.error()) read_baseline(reader, card);
   if (!reader.error()) read_held_out_errors(reader, card);
   if (reader.error()) return *reader.error();

@@ -36,6 +36,17 @@ struct InputRange {
   bool operator==(const InputRange&) const = default;
 };
 
+/// An entry of a list that has either one value for all inputs, or one for each.
+inline float entry_of(const std::vector<float>& values, std::size_t input) {
+  return values.size() == 1 ? values[0] : values[input];
+}
+
+/// The ends of the range of an input without values. A model file holds only finite numbers.
+inline constexpr float kNoLimit = 3e38F;
+inline bool has_range(const InputRange& seen, std::size_t input) {
+  return !seen.low.empty() && entry_of(seen.low, input) != -kNoLimit;
+}
+
 /// The training was (epsilon, delta)-private for each sample.
 struct ModelPrivacy {
   double epsilon = 0, delta = 0;
@@ -57,6 +68,7 @@ struct ModelCard {
   std::vector<float> missing;
   InputRange seen;  ///< of the inputs
   RowTraits rows = {};
+  bool ignores_gaps = false;  ///< the file is from before its kind of model had dead columns
   /// For a reconstruction, in descending order of the shares; empty: unknown.
   std::vector<ErrorQuantile> normal_errors;
   /// Only in a board's own model with running inputs. Its scores replace the errors.
@@ -91,6 +103,8 @@ struct ModelCard {
 
   bool has_running_inputs() const { return data.series.derive == Derive::Running; }
   bool forecasts_changes() const { return data.series.derive == Derive::Changes; }
+  /// True if it has a verdict "normal", which a dead column (usual_gaps.hpp) would falsify.
+  bool watches_gaps() const;
   /// The number of errors in an ErrorRow.
   std::size_t errors_count() const;
   std::size_t inputs_count() const;

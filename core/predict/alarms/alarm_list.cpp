@@ -33,7 +33,9 @@ Result<std::vector<AnomalyAlarm>> AlarmList::add(const Predictions& answers,
     const bool is_dated = place.time && place.time->has_date;
     has_dates_ = has_dates_ || is_dated;
     has_fractions_ = has_fractions_ || (is_dated && place.time->clock_ms % 1000 != 0);
-    if (place.begins_series || state.phase == AlarmPhase::End) close(place.group, ended);
+    // The row that has ended an alarm may have had no answer, because of a dead column.
+    if (place.begins_series || state.phase == AlarmPhase::End || state.phase == AlarmPhase::Start)
+      close(place.group, ended);
     if (!state.is_anomaly) continue;
     if (auto usable = check_alarm_time(place, has_dates_); !usable) return usable.error();
     if (is_dated) extend(place, answers.errors[i], state);

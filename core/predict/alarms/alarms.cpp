@@ -77,12 +77,11 @@ void Alarms::apply(Predictions& predictions, std::span<const SamplePlace> places
   if (!least_) return;
   predictions.alarms.clear();
   for (std::size_t i = 0; i < places.size(); ++i) {
-    Group& group = groups_[places[i].group];
-    if (places[i].begins_series) group = {};
+    Group& group = group_of(places[i]);
     const double score = predictions.errors[i];
     AlarmState& state = predictions.alarms.emplace_back();
-    state.threshold =
-        (follows_ ? follow(group, score) : *least_) * early_factor(places[i].series_rows);
+    state.threshold = threshold_of(group, places[i]);
+    remember(group, score);
     state.is_anomaly = !(score <= state.threshold);  // also if the score is no number
     state.phase = advance(group, state.is_anomaly);
     if (state.phase == AlarmPhase::Start) group.blame.clear();
@@ -94,21 +93,42 @@ void Alarms::apply(Predictions& predictions, std::span<const SamplePlace> places
   }
 }
 
+bool Alarms::add_if_normal(double score, const SamplePlace& place) {
+  if (!least_) return false;
+  Group& group = group_of(place);
+  if (!(score <= threshold_of(group, place))) return false;
+  remember(group, score);
+  advance(group, false);
+  return true;
+}
+
+Alarms::Group& Alarms::group_of(const SamplePlace& place) {
+  Group& group = groups_[place.group];
+  if (place.begins_series) group = {};
+  return group;
+}
+
 double Alarms::early_factor(std::size_t series_rows) const {
   return std::max(1.0, span_ / static_cast<double>(std::max<std::size_t>(1, series_rows)));
 }
 
-double Alarms::follow(Group& group, double score) {
+double Alarms::threshold_of(const Group& group, const SamplePlace& place) const {
+  const double least = least_.value_or(0);
+  const float median =
+      group.sorted.empty() ? static_cast<float>(usual_) : group.sorted[kRecentScores / 2];
+  const double followed =
+      std::min(std::max(least, factor_ * double{median}), alarms_detail::kRiseMax * least);
+  return (follows_ ? followed : least) * early_factor(place.series_rows);
+}
+
+void Alarms::remember(Group& group, double score) const {
+  if (!follows_ || !(score <= double{std::numeric_limits<float>::max()})) return;
   group.recent.resize(kRecentScores, static_cast<float>(usual_));
   group.sorted.resize(kRecentScores, static_cast<float>(usual_));
-  const float median = group.sorted[kRecentScores / 2];
-  if (score <= double{std::numeric_limits<float>::max()}) {
-    const auto value = static_cast<float>(score);
-    alarms_detail::replace_sorted(group.sorted, std::exchange(group.recent[group.next], value),
-                                  value);
-    group.next = (group.next + 1) % kRecentScores;
-  }
-  return std::min(std::max(*least_, factor_ * double{median}), alarms_detail::kRiseMax * *least_);
+  const auto value = static_cast<float>(score);
+  alarms_detail::replace_sorted(group.sorted, std::exchange(group.recent[group.next], value),
+                                value);
+  group.next = (group.next + 1) % kRecentScores;
 }
 
 AlarmPhase Alarms::advance(Group& group, bool is_anomaly) {

@@ -39,6 +39,8 @@ class Alarms {
   }
   /// Takes the next predictions of a stream, and sets their `alarms`.
   void apply(Predictions& predictions, std::span<const SamplePlace> places);
+  /// Takes the next score of the stream only if it is no anomaly. False without a threshold.
+  bool add_if_normal(double score, const SamplePlace& place);
 
  private:
   struct Group {
@@ -49,8 +51,10 @@ class Alarms {
   };
 
   double early_factor(std::size_t series_rows) const;
-  /// The threshold for the group's next score, which is then remembered.
-  double follow(Group& group, double score);
+  Group& group_of(const SamplePlace& place);
+  /// The threshold for the group's next score.
+  double threshold_of(const Group& group, const SamplePlace& place) const;
+  void remember(Group& group, double score) const;
   static AlarmPhase advance(Group& group, bool is_anomaly);
   void add_blame(Group& group, std::span<const float> parts) const;
   std::vector<std::string> causes(const Group& group) const;

@@ -162,6 +162,7 @@ Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& opti
   const auto count_by = [&](TruthOf truth_of, bool needs_times) -> Result<AlarmCounts> {
     Counter counter(std::move(truth_of), visit);
     AnswerReader reader(predictor, options, [&](const AnswerBatch& batch) { counter.add(batch); });
+    reader.fill_dead_columns();  // An event that a dead column hides must count as missed.
     if (auto read = reader.read(sources, files, needs_times); !read) return read.error();
     return counter.counts();
   };
