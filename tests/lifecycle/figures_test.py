@@ -120,6 +120,35 @@ class Figures(FleetCase):
         self.assertEqual(flagged(1), 1)
         self.assertLess(flagged(0), 0.1)
 
+    def test_a_sensor_stays_dead_after_its_last_value_has_left_the_log(self):
+        def write_days(path, days, dead_from):
+            dice = random.Random(days.start)
+            write(path, "time,bar,flow\n" + "".join(
+                f"{START + datetime.timedelta(minutes=10 * row)},"
+                f"{'' if row >= 144 * dead_from else round(dice.gauss(6, 0.1), 2)},{dice.gauss(40, 1):.1f}\n"
+                for row in range(144 * days.start, 144 * days.stop)))
+
+        def normal_rows():
+            lines = self.fleet.signet("predict", self.fleet.model("a"), "later.csv", "--json").stdout.splitlines()
+            return sum(json.loads(line)["anomaly"] == 0 for line in lines)
+
+        self.open(keys=True)
+        write_days(self.fleet.path("later.csv"), range(30, 31), 0)
+        write_days(self.fleet.log("a"), range(7), 7)
+        self.init("anomalies", "--anomalies")
+        self.fleet.switch_on("a")
+        self.start()
+        for run, first in enumerate((5, 10, 15), 2):
+            write_days(self.fleet.log("a"), range(first, first + 7), 7)
+            self.fleet.await_boards()
+            self.fleet.signet("start", "job.toml", "--wait")
+            self.fleet.ask("deploy", str(run), "--force")
+            self.assertEqual(self.states(), {"a": ("current", str(run))})
+            self.assertLess(normal_rows(), 10)
+        self.fleet.ask("deploy", "4", "a", "--new-normal")
+        self.fleet.decisions()
+        self.assertGreater(normal_rows(), 130)
+
 
 if __name__ == "__main__":
     sys.exit(main())

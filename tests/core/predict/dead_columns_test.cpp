@@ -121,9 +121,10 @@ TEST_CASE("a column is dead once its gap is clearly longer than its pauses", "[c
 
 TEST_CASE("a sensor that a board never had is not dead, but one that it has lost is",
           "[core][predict]") {
-  const TrainedModel without = trained_on(log_of("time,a,b", {{50, {"10,"}}}));
+  const std::string empty = log_of("time,a,b", {{50, {"10,"}}});
+  const TrainedModel without = trained_on(empty);
   const auto after = [&](const TrainedModel& earlier) {
-    TrainedModel next = without;
+    TrainedModel next = trained_on(empty);
     remember_dead_columns(earlier.card.rows.usual_gaps, next.card.rows.usual_gaps);
     return next;
   };
@@ -158,9 +159,9 @@ TrainedModel as_released(TrainedModel model, const Metadata& more = {}) {
 }
 
 TEST_CASE("the files of earlier releases keep their dead columns", "[core][predict]") {
-  const TrainedModel pausing = trained_on(log_with_gaps({40, 40, 40}));
-  CHECK(answered_rows(as_released(pausing)) == 9);
-  CHECK(answered_rows(as_released(pausing, {{"mostly_empty", R"(["b"])"}})) == 200);
+  const std::string pausing = log_with_gaps({40, 40, 40});
+  CHECK(answered_rows(as_released(trained_on(pausing))) == 9);
+  CHECK(answered_rows(as_released(trained_on(pausing), {{"mostly_empty", R"(["b"])"}})) == 200);
   CHECK(answered_rows(as_released(trained_on(log_of("time,a,b", {{50, {"10,"}}})))) == 200);
 }
 
