@@ -16,9 +16,12 @@ namespace counters_detail {
 
 using Series = std::vector<double>;
 
-/// The number of rows that may have a wrong time or reading.
+/// The share of rows that may have a wrong time or reading is one in so many.
+constexpr std::size_t kRowsPerBadRow = 100;
+
+/// The number of wrong values among these rows that a course survives. Each may last several rows.
 std::size_t few_of(std::size_t rows) {
-  return std::min<std::size_t>(5, rows / 100);
+  return std::min<std::size_t>(5, rows / kRowsPerBadRow);
 }
 
 /// The values of each board and group, in the order of their times.
@@ -55,21 +58,23 @@ std::size_t longest_chain(const Series& values, Follows follows) {
 /// Counts what fits a course, and what does not. `Beyond` orders two values in its direction.
 template <typename Beyond>
 struct Fit {
-  std::size_t steps = 0, bad_rows = 0, bad_values = 0, few = 0;
+  std::size_t rows = 0, steps = 0, bad_rows = 0, bad_values = 0, few = 0;
 
   void add(Series series) {
     const auto never_turns = [](double value, double last) { return !Beyond()(last, value); };
     const std::size_t length = series.size();
     bad_rows += length - longest_chain(series, never_turns);
+    rows += length;
     few += few_of(length);
     series.erase(std::unique(series.begin(), series.end()), series.end());
     bad_values += series.size() - longest_chain(series, never_turns);
     steps += longest_chain(series, Beyond()) - 1;
   }
 
-  /// A bad value may last for many rows, as the 0 of a meter that restarts.
+  /// Among many steps, a bad value may last long, as the 0 of a meter that restarts.
   bool holds() const {
-    return bad_rows <= few || (Course{.steps = steps}.is_steady() && 9 * bad_values <= steps);
+    return (bad_values <= few && kRowsPerBadRow * bad_rows <= rows) ||
+           (Course{.steps = steps}.is_steady() && 9 * bad_values <= steps);
   }
 };
 
@@ -106,7 +111,7 @@ bool is_switch(const SurveyedColumn& column) {
   const std::vector<double> values = column.known_values();
   const auto is_other = [](double value) { return value != 0 && value != 1; };
   return std::cmp_less_equal(std::ranges::count_if(values, is_other),
-                             counters_detail::few_of(values.size()));
+                             values.size() / counters_detail::kRowsPerBadRow);
 }
 
 void find_meter_zeros(TableSurvey& survey, const TableTimes& times, std::size_t column) {

@@ -111,7 +111,9 @@ class Anomalies(Workbench):
             return np.array([(z @ inverse * z).sum(1), (((errors - own_errors.mean(0)) / scale) ** 2).mean(1)]).T
 
         expected = terms(*inputs_and_errors(running_inputs(rows))) / np.maximum(1, terms(own, own_errors).mean(0))
-        np.testing.assert_allclose(self.scores("m.a.safetensors", "new.csv"), expected.mean(1), rtol=1e-3)
+        scores = {answer["line"] - 2: answer["score"] for answer in self.answers("m.a.safetensors", "new.csv")}
+        self.assertLessEqual({*range(109), *range(180, 300)}, set(scores))  # Between these, a column is dead.
+        np.testing.assert_allclose(list(scores.values()), expected.mean(1)[list(scores)], rtol=1e-3)
         self.assertIn("running mean", self.signet("predict", "m.a.safetensors", "new.csv").stderr)
         library = self.run_command([LIBRARY, "m.a.safetensors", "new.csv"]).stdout.splitlines()[1]
         np.testing.assert_allclose([float(word) for word in library.split()], expected.mean(1), rtol=1e-3)

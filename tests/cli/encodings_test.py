@@ -59,7 +59,8 @@ class Encodings(Workbench):
             self.save(name, HEADER + lines(first, 400), "cp850")
         for task, test in ("--label Gerät", "--test test.csv"), ("--anomalies", ""), ("--forecast Wärme --ahead 1", ""):
             self.write("job.toml", self.signet("init", "boards", *task.split(), "--encoding", "cp850").stdout)
-            self.simulate("--boards", "boards", *test.split(), "--rounds", "20", "--plot", "a.svg", "--encoding", "cp850")
+            self.simulate("--boards", "boards", *test.split(), "--rounds", "20", "--plot", "a.svg",
+                          "--encoding", "cp850")
 
     def test_the_encoding_of_a_job_reaches_its_model(self) -> None:
         self.train_with_key()

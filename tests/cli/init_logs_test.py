@@ -64,7 +64,7 @@ class InitOnLogs(Workbench):
         header = ["time", "full", "own", "slow", "volts", "glitch", "flicker", "on", "off", "once", "a"]
         for board, level in ("a", 3000), ("b", 2710):
             self.write_table(f"boards/{board}.csv", header,
-                             ([at(300 * i), 100, level, 97 - i // 700, level - i // 9, 0 if i == 500 else 88,
+                             ([at(300 * i), 100, level, 97 - i // 700, level - i // 9, 0 if 500 <= i < 512 else 88,
                                87 + i // 40 % 3, 1, 0, int(i < 900), self.noise()] for i in range(1500)))
         self.assertEqual(self.data("boards", "--anomalies")["features"], ["flicker", "on", "off", "once", "a"])
         for line in "full +left out +it is constant", "own +left out +it is constant", "slow +left out +it only falls":
