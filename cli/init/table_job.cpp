@@ -1,6 +1,8 @@
 #include "cli/init/table_job.hpp"
 
 #include <algorithm>
+#include <set>
+#include <string_view>
 #include <utility>
 
 #include "cli/init/column_uses.hpp"
@@ -151,12 +153,24 @@ class TableDrafter {
       draft_.loss = LossKind::Reconstruction;
     } else {
       draft_.name = names(ColumnUse::Target).front();
-      draft_.loss = command_.forecasts() ? LossKind::MeanAbsoluteError : LossKind::MeanSquaredError;
+      draft_.loss = loss_of_targets();
       draft_.rounds =
           command_.forecasts() && !command_.forecast.is_curve() ? kForecastRounds : kTargetRounds;
       add("targets", toml_list(names(ColumnUse::Target)));
     }
     if (command_.forecasts()) add_forecast(command_.forecast);
+  }
+
+  /// The squared loss lets a few spoiled rows outweigh all others. But the absolute loss predicts
+  /// the median, which is useless for a target that is mostly at rest, such as rain.
+  LossKind loss_of_targets() const {
+    const auto mostly_rests = [this](std::size_t i) {
+      const SurveyedColumn& target = survey_.columns[i];
+      return 3 * target.most_equal_values() > 2 * target.known_values().size();
+    };
+    return !command_.forecasts() && std::ranges::any_of(uses_.with(ColumnUse::Target), mostly_rests)
+               ? LossKind::MeanSquaredError
+               : LossKind::MeanAbsoluteError;
   }
 
   void add_forecast(const SeriesSpec& forecast) {
@@ -174,6 +188,18 @@ class TableDrafter {
       add("known_file", config::toml_text(name_part(*command_.known_file)), "beside each log");
   }
 
+  /// False if data.ignore cannot tell the other columns from the features: one has no name, or
+  /// shares its name in the header with a feature. A first column without a name is never an input.
+  bool can_name_the_rest() const {
+    const std::vector<std::string> all = survey_.names(), inputs = names(ColumnUse::Feature);
+    const std::set<std::string_view> columns(all.begin(), all.end());
+    const auto may_be_repeated = [&](std::string_view name) {
+      return name.contains('.') && columns.contains(name.substr(0, name.rfind('.')));
+    };
+    return survey_.nameless_columns.upper_bound(1) == survey_.nameless_columns.end() &&
+           std::ranges::none_of(inputs, may_be_repeated);
+  }
+
   /// A list of features also fits boards with further columns.
   void add_inputs() {
     std::vector<std::string> listed = names(ColumnUse::Feature);
@@ -185,9 +211,9 @@ class TableDrafter {
     logarithms.reserve(uses_.logarithms.size());
     for (const std::size_t i : uses_.logarithms) logarithms.push_back(survey_.columns[i].name);
     // Sensors come and go, so they are always listed.
-    if (!listed.empty() &&
-        (listed.size() <= kListedMax || survey_.table.interval_ms > 0 ||
-         survey_.has_later_columns || command_.known_file || !logarithms.empty())) {
+    if (!listed.empty() && (listed.size() <= kListedMax || survey_.table.interval_ms > 0 ||
+                            survey_.has_later_columns || command_.known_file ||
+                            !logarithms.empty() || !can_name_the_rest())) {
       add("features", toml_items(toml_features(listed, logarithms)));
     } else {
       std::vector<std::string> ignored = names(ColumnUse::LeftOut);

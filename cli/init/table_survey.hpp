@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -38,12 +39,16 @@ struct SurveyedColumn {
   /// The same in ascending order.
   std::vector<double> sorted_values() const;
   std::size_t different_values() const;
+  /// The number of rows with the most frequent value.
+  std::size_t most_equal_values() const;
 };
 
 /// The first rows of each board's tables: together about a million cells, and at most 64 MB.
 struct TableSurvey {
   /// In the order of the first file. Only a first column of dates may lack a name.
   std::vector<SurveyedColumn> columns;
+  /// The numbers, from 1, of the further columns that have values but no name.
+  std::set<std::size_t> nameless_columns;
   std::size_t rows = 0;
   std::vector<std::size_t> board_starts, file_starts;  ///< their first rows
   bool is_whole = true;                                ///< there are no more rows
