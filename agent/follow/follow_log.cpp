@@ -78,8 +78,8 @@ class FollowedTable final : public SampleSink {
     if (!has_ended_) service_.warn(text);
   }
   const TrainedInputs* trained() const override { return service_.trained(); }
-  bool calls_normal(std::span<const float> inputs) override {
-    return service_.calls_normal(inputs);
+  bool calls_normal(std::span<const float> inputs, const SamplePlace& place) override {
+    return service_.calls_normal(inputs, place);
   }
   const KnownTable* known_table() override { return service_.known_table(); }
   bool is_old(std::uint64_t line) const override { return line <= old_lines_; }

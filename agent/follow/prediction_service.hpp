@@ -36,8 +36,10 @@ class PredictionService {
   const DataSpec& spec() const { return spec_; }
   /// Null for pictures and sounds. A new model changes the values, but not the address.
   const TrainedInputs* trained() const { return trained_ ? &*trained_ : nullptr; }
+  bool calls_normal(std::span<const float> inputs, const SamplePlace& place) {
+    return stream_.calls_normal(inputs, place);
+  }
   /// The current contents of --known; null without it, or if it was never readable.
-  bool calls_normal(std::span<const float> inputs) { return stream_.calls_normal(inputs); }
   const KnownTable* known_table();
   FollowedPath followed();
   FolderWatch& watch() { return watch_; }

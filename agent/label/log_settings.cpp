@@ -56,7 +56,6 @@ Cells columns_of_numbers(const TableStart& start, const DataSpec& spec) {
     for (const TableLine& line : start.below)
       if (i < line.cells.size()) cells.emplace_back(line.cells[i]);
     const bool is_usable = !names[i].empty() && names[i] != spec.series.group_column &&
-                           std::ranges::count(names, names[i]) == 1 &&
                            std::ranges::count(spec.ignored_columns, names[i]) == 0 &&
                            std::ranges::count(spec.series.time_columns, names[i]) == 0;
     if (is_usable && column_content(names[i], cells, spec.series.dates).kind == CellKind::Numbers)

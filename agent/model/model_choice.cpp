@@ -119,8 +119,10 @@ class Chooser {
       if (auto restored = restore()) return *std::move(restored);
     if (auto saved = card_with_run_levels(files_, candidate_.job, candidate_.card.run))
       candidate_.run_levels = std::move(saved->normalisation.mean);
-    const auto own =
+    auto own =
         own_candidate(candidate_, [this](const Job& job) { return load_normal(job); }, cancelled);
+    if (own && in_use_ && !candidate_.new_normal)
+      remember_dead_columns(in_use_->model.card.rows.usual_gaps, own->model.card.rows.usual_gaps);
     Choice choice = own || own.error().kind != ErrorKind::Unavailable
                         ? judge(own)
                         : Choice{OfferOutcome::Failed, own.error().message};

@@ -21,29 +21,31 @@ struct ExportCommand {
   std::optional<std::string> job;
   bool no_missing = false;  ///< ONNX: without the operators that replace missing values
   std::optional<std::string> normal = {};
+  std::string encoding = {};  ///< of the file of `normal`
 };
 
-Status learn_normal_data(const std::string& path, TrainedModel& model) {
+Status learn_normal_data(const std::string& path, const PredictIo& io, TrainedModel& model) {
   if (is_of_faults(model.card.data)) return {};  // load_model() has taken the levels
   if (model.card.model.loss != LossKind::Reconstruction)
     return Error{ErrorKind::Mismatch, "--normal: needs a model that finds anomalies or faults"};
   Predictor predictor(std::move(model));
-  Status learned = learn_normal(path, logging_io(), predictor);
+  Status learned = learn_normal(path, io, predictor);
   model = std::move(predictor).release();
   return learned;
 }
 
 ExitCode run_export(const ExportCommand& command) {
+  const PredictIo io = logging_io(command.encoding);
   auto model = load_model(
       {.model = command.model, .job = command.job, .normal = command.normal, .false_alarms = {}},
-      logging_io());
+      io);
   if (!model) return failed_with(ExitCode::Configuration, model.error());
   if (!model->card.adapted_from.empty())
     log_info(
         "{} is adapted to the samples of one board, so the exported model may reveal those samples",
         command.model);
   if (command.normal)
-    if (const Status learned = learn_normal_data(*command.normal, *model); !learned)
+    if (const Status learned = learn_normal_data(*command.normal, io, *model); !learned)
       return failed_with(ExitCode::Data, learned.error());
   Status written;
   if (command.to.ends_with(".onnx")) {
@@ -77,11 +79,13 @@ void add_export_command(CommandLine& line) {
                "Omit the ONNX operators that fill in missing values (some runtimes lack these "
                "operators); the inputs must then have no missing values");
   command.option("--normal", options->normal, "FILE", kNormalHelp);
+  command.option("--encoding", options->encoding, "NAME", kEncodingHelp);
   command.examples({"signet export model.safetensors --to model.onnx"});
   command.on_parsed([options](std::string& errors) {
     if (!options->to.ends_with(".onnx") && !options->to.ends_with(".safetensors"))
       append_line(errors, "--to: is " + quoted_text(options->to) +
                               "; allowed: a file that ends in .onnx or .safetensors");
+    check_encoding_option(options->encoding, errors);
     return Call(run_export, *options);
   });
 }

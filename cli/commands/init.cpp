@@ -149,8 +149,8 @@ void add_init_command(CommandLine& line) {
   command.option("--time-from", into.time_from, "TEXT",
                  "Build each row's time from columns, as in '{date} {hour}:00'");
   command.option("--encoding", into.encoding, "NAME",
-                 "Encoding of tables that have no byte order mark, such as windows-1252 (sets "
-                 "data.encoding); default: UTF-8");
+                 "Encoding of tables that have no byte order mark, such as windows-1252; "
+                 "default: UTF-8");
   command.flag("--boards", into.boards,
                "Treat each file or subfolder in DATA as the data of one board");
   command.option("--backbone", into.backbone, "FILE", "Pretrained network for photos (.onnx)");
