@@ -19,7 +19,7 @@ import time
 import warnings
 import weakref
 from collections.abc import Mapping
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import ExitStack, contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from random import Random, seed as seed_python
 from types import SimpleNamespace
@@ -630,13 +630,12 @@ class _Learner:
             return 0.0
         # Other samples measure the gain than have chosen the directions, so that noise gains nothing.
         choosing, measuring = np.array_split(drawn, 2)
-        with _trainable_biases(self._norms) as norms:
-            distances = [_distance_to_mean(norm, own) for norm, own in zip(self._norms, self._own_means)
-                         if norm in norms]
+        with _trainable_biases(self._norms) as biases:
+            distances = [_distance_to_mean(norm, own) for norm, own in zip(self._norms, self._own_means)]
             self._model.zero_grad(set_to_none=True)
             self._losses(choosing, True, backward=True)
-            steps = [(norm.bias, norm.bias.detach().clone(), distance * norm.bias.grad.sign())
-                     for norm, distance in zip(norms, distances) if norm.bias.grad is not None]
+            steps = [(bias, bias.detach().clone(), distance * bias.grad.sign())
+                     for bias, distance in zip(biases, distances) if bias is not None and bias.grad is not None]
             losses = []
             for share in 1, 0.25, 0:  # The last one restores the biases.
                 for bias, start, step in steps:
@@ -963,30 +962,43 @@ def _compute_statistics(model: torch.nn.Module, norms: Sequence[Any], data: _Sam
     norms = [norm for norm in norms if getattr(norm, "momentum", 0) != 0]
     if not norms:
         return
-    before = [np.stack([_array(getattr(norm, kind)) for kind in _STATISTICS]) for norm in norms]
+    before = list(map(_stacked_statistics, norms))
+    # Zero keeps all digits of the result. But a layer that is fused for quantisation divides its
+    # weights by the running deviation before it rounds them, so it needs a true one.
+    fused = [getattr(module, "bn", None) for module in model.modules() if hasattr(module, "weight_fake_quant")]
+    starts = [old if norm in fused else np.zeros_like(old) for norm, old in zip(norms, before)]
     found: list[list[Array]] = [[] for _ in norms]
     batch = max(batch, 2 * _NORM_BATCH_MIN)
     with _keeping_modes(model), torch.no_grad():
         chosen = data.secret_subset(_STATISTICS_BATCHES * batch)
         model.eval()
         for part in np.array_split(chosen, math.ceil(len(chosen) / batch)):
-            for norm in norms:
+            for norm, start in zip(norms, starts):
                 norm.training = True
-                for name, buffer in norm.named_buffers(recurse=False):
-                    if name in (*_STATISTICS, "num_batches_tracked"):
-                        buffer.zero_()
+                _set_statistics(norm, start)
+                if getattr(norm, "num_batches_tracked", None) is not None:
+                    norm.num_batches_tracked.zero_()
             data.forward(model, part)
-            for norm, batches in zip(norms, found):
-                # From zero, a running average reaches this share of the batch's statistics.
+            for norm, start, batches in zip(norms, starts, found):
+                # A running average moves by this share of its distance to the batch's statistics.
                 calls = max(1, int(getattr(norm, "num_batches_tracked", 1)))
                 share = 1 if norm.momentum is None else 1 - (1 - norm.momentum) ** calls
-                values = np.stack([_array(getattr(norm, kind)) for kind in _STATISTICS]) / share
-                # All are zero if the layer was not called.
-                if values.any() and np.isfinite(values).all():
-                    batches.append(values)
+                moved = _stacked_statistics(norm) - start
+                # Nothing has moved if the layer was not called.
+                if moved.any() and np.isfinite(moved).all():
+                    batches.append(start + moved / share)
     for norm, batches, old in zip(norms, found, before):
-        for kind, values in zip(_STATISTICS, np.mean(batches or [old], 0)):
-            _assign(getattr(norm, kind), values)
+        mean, variance = np.mean(batches or [old], 0)
+        _set_statistics(norm, (mean, variance.clip(0)))
+
+
+def _stacked_statistics(norm: Any) -> Array:
+    return np.stack([_array(getattr(norm, kind)) for kind in _STATISTICS])
+
+
+def _set_statistics(norm: Any, statistics: Iterable[Array]) -> None:
+    for kind, values in zip(_STATISTICS, statistics):
+        _assign(getattr(norm, kind), values)
 
 
 def _distance_to_mean(norm: Any, mean: torch.Tensor) -> torch.Tensor:
@@ -997,22 +1009,24 @@ def _distance_to_mean(norm: Any, mean: torch.Tensor) -> torch.Tensor:
 
 
 @contextmanager
-def _trainable_biases(norms: Sequence[Any]) -> Iterator[list[Any]]:
-    """Lends a trained bias to those of PyTorch's layers that lack one. Yields all that then have one."""
+def _trainable_biases(norms: Sequence[Any]) -> Iterator[list[Optional[torch.Tensor]]]:
+    """For each layer, a tensor with a gradient that shifts its channels. If one of PyTorch's layers has
+    no bias, or a frozen or computed one, a hook adds zeros to its outputs. Others then get None."""
     import torch
 
-    def has_one(norm: Any) -> bool:
-        bias = getattr(norm, "bias", None)
-        return bias is not None and bias.requires_grad and bias.is_leaf and bias.shape == norm.running_mean.shape
+    def bias_of(norm: Any) -> Optional[torch.Tensor]:
+        bias: Optional[torch.Tensor] = getattr(norm, "bias", None)
+        if bias is not None and bias.requires_grad and bias.is_leaf and bias.shape == norm.running_mean.shape:
+            return bias
+        if not type(norm).__module__.startswith("torch.nn."):
+            return None
+        lent = torch.zeros_like(norm.running_mean, requires_grad=True)
+        hooks.enter_context(norm.register_forward_hook(
+            lambda _, __, outputs: outputs + lent.to(outputs.dtype).view(-1, *[1] * (outputs.ndim - 2))))
+        return lent
 
-    own = {norm: norm.bias for norm in norms if not has_one(norm) and type(norm).__module__.startswith("torch.nn.")}
-    try:
-        for norm, bias in own.items():
-            norm.bias = torch.nn.Parameter(torch.zeros_like(norm.running_mean) if bias is None else bias.clone())
-        yield list(filter(has_one, norms))
-    finally:
-        for norm, bias in own.items():
-            norm.bias = bias
+    with ExitStack() as hooks:
+        yield list(map(bias_of, norms))
 
 
 @contextmanager

@@ -17,7 +17,8 @@ try:
     import numpy as np
     import torch
     from torch import nn
-    from torch.nn.utils import prune
+    from torch.ao import quantization
+    from torch.nn.utils import parametrize, prune
 except ImportError:
     print("PyTorch is not installed")
     sys.exit(4)
@@ -561,12 +562,40 @@ class MergedStatistics(unittest.TestCase):
             self.assertTrue(self.keeps_after_merge(2, copy.deepcopy(norm)))
             self.assertFalse(self.keeps_after_merge(X[:, 0].mean().item(), norm))
 
+    def test_the_same_holds_for_a_bias_that_is_computed(self):
+        def pruned():
+            return prune.identity(nn.BatchNorm1d(1), "bias")
+
+        def parametrised():
+            return parametrize.register_parametrization(nn.BatchNorm1d(1), "bias", nn.Tanh())
+
+        for make in pruned, parametrised:
+            self.assertEqual([self.keeps_after_merge(mean, make()) for mean in (2, X[:, 0].mean().item())],
+                             [True, False])
+
     def test_a_board_with_all_classes_and_another_level_does_not_keep_them(self):
         self.assertFalse(self.keeps_after_merge(0.3, classes=(X[:, 0] > X[:, 0].median()).long()))
 
     def test_the_first_loss_and_the_decision_are_those_of_the_run(self):
         self.assertFalse(self.keeps_after_merge(-2, first_loss=100))
         self.assertTrue(self.keeps_after_merge(2, first_loss=100, keeps_statistics=True))
+
+
+class FusedStatistics(unittest.TestCase):
+    def test_a_layer_of_quantisation_aware_training_has_those_of_its_convolution(self):
+        torch.manual_seed(5)
+        model = nn.Sequential(nn.Conv1d(2, 3, 2), nn.BatchNorm1d(3), nn.Flatten(), nn.Linear(12, 2))
+        inputs = 3 * torch.randn(1000, 2, 5) + 1
+        outputs = model[0](inputs).detach()
+        model = quantization.fuse_modules_qat(model, [["0", "1"]])
+        model.qconfig = quantization.get_default_qat_qconfig("qnnpack")
+        model = quantization.prepare_qat(model)
+        for part in inputs.split(20) * 8:
+            model(part)
+        learner = learner_of(model, (inputs, torch.arange(1000) % 2))
+        mean, variance = (torch.tensor(one["values"]) for one in learner.describe(learner.weights.get(), 64)["buffers"])
+        torch.testing.assert_close(mean, outputs.mean((0, 2)), atol=0.1, rtol=0)
+        torch.testing.assert_close(variance, outputs.var((0, 2)), atol=0, rtol=0.1)
 
 
 class Seeds(unittest.TestCase):
