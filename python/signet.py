@@ -5,6 +5,7 @@ copied anywhere. docs/trainer.md describes its use and the protocol.
 """
 from __future__ import annotations
 
+import copy
 import functools
 import hashlib
 import inspect
@@ -380,21 +381,23 @@ _STATISTICS = ("running_mean", "running_var")
 _NORM_BATCH_MIN = 8  # BatchNorm fails on one sample, and distorts a few
 _STATISTICS_BATCHES = 16
 _COMPARED_SAMPLES = 256
+_PREDICTED_SAMPLES = 8  # to see whether the predictions depend on a buffer
 _LOSS_GAP_MAX = 0.15  # of the first loss; boards with the same classes mostly stay below it
 _SHIFT_GAIN_MAX = 0.1  # of the first loss; about 0 on boards with the same classes
 
 
 def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_out: Any = None,
           path: Optional[str] = None, rounds: Optional[int] = None,
-          target: Optional[str] = None) -> int:
+          target: Optional[str] = None, shared: Iterable[str] = ()) -> int:
     """Trains a module on `data`: a pair of tensors or arrays, a data set, or a DataLoader.
 
     All parameters with requires_grad take part. The boards' BatchNorm statistics are merged, and
-    the rest of the state_dict gets the values of the run's model.
+    the rest of the state_dict gets the values of the run's model. A buffer of your own that changes
+    may hold samples, so it only leaves the board if `shared` lists its name in the state_dict.
     `target` is the key of the targets in dict batches, if it is not a usual one. See Trainer.run().
     """
     learner = _Learner(model, loss, _Samples(data, target),
-                       None if held_out is None else _Samples(held_out, target))
+                       None if held_out is None else _Samples(held_out, target), shared)
     trainer = Trainer(learner.gradient, learner.weights.size, len(learner.data), job=job, path=path,
                       evaluate=learner.evaluate if learner.held_out else None,
                       held_out=len(learner.held_out or ()))
@@ -403,7 +406,7 @@ def train(model: torch.nn.Module, loss: Loss, data: Any, *, job: str = "", held_
 
 
 def check(model: torch.nn.Module, loss: Loss, data: Any, *, batch: int = 32, coordinates: int = 50,
-          seed: int = 1, target: Optional[str] = None) -> float:
+          seed: int = 1, target: Optional[str] = None, shared: Iterable[str] = ()) -> float:
     """Compares the gradient that train() would send with finite differences, in float64.
 
     Returns the largest error of `coordinates` random entries, relative to the largest gradient
@@ -412,7 +415,7 @@ def check(model: torch.nn.Module, loss: Loss, data: Any, *, batch: int = 32, coo
     samples = _Samples(data, target)
     _materialise(model, samples)
     with _keeping_modes(model), _keeping_values(model, _Untrained(model).saved), _in_float64(model):
-        learner = _Learner(model, loss, samples)
+        learner = _Learner(model, loss, samples, shared=shared)
         learner.weights.hold_padding()
         learner.hold_changing_modules()
 
@@ -428,12 +431,15 @@ class _Learner:
     """Computes gradients, scores and statistics of a module at the parameters of a run."""
 
     def __init__(self, model: torch.nn.Module, loss: Loss, data: _Samples,
-                 held_out: Optional[_Samples] = None) -> None:
+                 held_out: Optional[_Samples] = None, shared: Iterable[str] = ()) -> None:
         import torch
         _materialise(model, data)
         self._torch, self._model, self._loss = torch, model, loss
         self.data, self.held_out, self.weights = data, held_out, _Weights(model)
-        self._untrained = _Untrained(model)
+        self._untrained = _Untrained(model, shared)
+        #: Statistics are merged, so those of the user's own layers must stay as the run has them.
+        self._unshared_statistics = {name: _array(buffer) for name, buffer in _statistics(model).items()
+                                     if name not in self._untrained.may_leave}
         self._fixed = _fixed_modules(model)
         if len(data) == 1:
             self._fixed += _norms(model).values()
@@ -520,7 +526,38 @@ class _Learner:
     def _find_changes(self) -> None:
         with self.keeping_state():
             self._trial(self._train_mode)
-            self._untrained.note_changes()
+            self._note_changes()
+
+    def _note_changes(self) -> None:
+        """Refuses the model if its file would need a changed tensor that must not leave the board."""
+        self._untrained.note_changes()
+        statistics = _statistics(self._model)
+        needed = [name for name, values in self._unshared_statistics.items()
+                  if not _are_same(_array(statistics[name]), values)]
+        needed += self._needed_among(self._untrained.staying())
+        if needed:
+            _refuse(f"these buffers change in training, and the predictions need them: {_listed(needed)}. "
+                    "They may hold samples, so they stay on the board. If all boards and the model file "
+                    f"may get their values, pass shared={needed} to signet.train() and signet.check()")
+
+    def _needed_among(self, names: Sequence[str]) -> list[str]:
+        """Those of these tensors with whose values in the model file the model would predict otherwise."""
+        def predictions(from_file: Sequence[str]) -> bytes:
+            with self.keeping_state(), self._torch.no_grad(), suppress(Exception):
+                _set_values(self._model, {name: self._untrained.saved[name] for name in from_file})
+                _seed(0)
+                self._eval_mode()
+                return _digest_of(self._loss_of(samples, drawn))
+            return b""
+
+        if not names:
+            return []
+        drawn = self.data.draw(np.random.default_rng(0), _PREDICTED_SAMPLES)
+        samples = self.data.repeating(drawn)
+        own = predictions([])
+        if predictions(names) == own:
+            return []
+        return [name for name in names if predictions([name]) != own] or list(names)
 
     def _refuse_hidden_state(self) -> None:
         """Refuses tensors outside of the state_dict by which the training changes the predictions."""
@@ -546,7 +583,7 @@ class _Learner:
         if evaluated() == before:  # Otherwise the loss is random.
             _refuse("these tensors change in training and affect the model's outputs, but are not in "
                     f"its state_dict: {_listed(changed)}. Register them with register_buffer(), "
-                    "without persistent=False")
+                    "without persistent=False, and list them in shared=")
 
     def hold_changing_modules(self) -> None:
         """Puts modules whose buffers change into eval mode, as finite differences need it: the
@@ -592,6 +629,8 @@ class _Learner:
             if self._merged and name in self._merged:
                 _check_shape("the run's model", name, self._merged[name].shape, buffer)
                 _assign(buffer, self._merged[name])
+                if name in self._unshared_statistics:
+                    self._unshared_statistics[name] = _array(buffer)
 
     def describe(self, parameters: Array, batch: int) -> dict[str, Any]:
         """The names of the parameters, and this board's statistics and buffers for them."""
@@ -601,6 +640,7 @@ class _Learner:
                 _compute_statistics(self._model, self._norms, self.data, batch)
             self._described, self._has_new_statistics = parameters.copy(), False
             self._own_means = [norm.running_mean.clone() for norm in self._norms]
+        self._note_changes()
         tensors: dict[str, Any] = {"buffers": _describe_statistics(self._model)}
         if self._run_has_state:
             tensors["state"] = {**self._untrained.describe(), "first_loss": self._first_loss or 0,
@@ -1063,6 +1103,7 @@ def _in_float64(model: torch.nn.Module) -> Iterator[None]:
 
     # Swaps the values instead of copying the model, which fails for TorchScript and weight_norm.
     saved = [(t, t.data, t.grad) for t in (*model.parameters(), *model.buffers())]
+    buffers = [(module, *named) for module in model.modules() for named in module.named_buffers(recurse=False)]
     try:
         for tensor, values, _ in saved:
             tensor.grad, tensor.data = None, widen(values.clone())
@@ -1071,6 +1112,8 @@ def _in_float64(model: torch.nn.Module) -> Iterator[None]:
     finally:
         for tensor, values, gradient in saved:
             tensor.data, tensor.grad = values, gradient
+        for module, name, buffer in buffers:  # forward() may have assigned a wide tensor instead.
+            setattr(module, name, buffer)
 
 
 # --- PyTorch: the rest of the state_dict ----------------------------------------------------------
@@ -1078,17 +1121,26 @@ def _in_float64(model: torch.nn.Module) -> Iterator[None]:
 _SAVED_VALUES_MAX = 500_000
 _TENSORS_BYTES_MAX = 3 << 20  # of a `tensors` message, in which each tensor counts a little more
 _TENSOR_OVERHEAD = 256
+#: The buffers that PyTorch's own mechanisms change, by the Python module that defines their layers.
+_MECHANISMS = {
+    "torch.nn.modules.batchnorm": _STATISTICS,
+    "torch.nn.modules.instancenorm": _STATISTICS,
+    "torch.nn.utils.parametrizations": ("_u", "_v"),
+    "torch.ao.quantization": ("min_val", "max_val", "histogram", "scale", "zero_point",
+                              "observer_enabled", "fake_quant_enabled"),
+}
 
 
 class _Untrained:
     """The entries of a state_dict besides the trained parameters and BatchNorm's statistics.
 
     Those in `saved` go into the model file. The others are too large for it, or no plain tensors.
-    They must never change, and the file has their digest.
+    They must never change, and the file has their digest. Values that the training has changed may
+    hold samples, so they only leave the board if their name is in `may_leave`.
     """
 
-    def __init__(self, model: torch.nn.Module) -> None:
-        self._model = model
+    def __init__(self, model: torch.nn.Module, shared: Iterable[str] = ()) -> None:
+        self._model, self.may_leave = model, _names_that_may_leave(model, shared)
         entries = _untrained_entries(model)
         #: By name: the values of the run's model, or else those from before the training.
         self.saved = {name: _array(entries[name]) for name in _names_to_save(model, entries)}
@@ -1096,14 +1148,23 @@ class _Untrained:
                          if name not in self.saved}
         self.changing: set[str] = set()  #: those of `saved` that are known to change
         self._in_run: set[str] = set()
+        self._changing_in_run: set[str] = set()
 
     def digest(self) -> str:
         """Of the entries that are not saved; empty without any."""
         return _joint_digest(self._digests)
 
+    def staying(self) -> list[str]:
+        """The changing tensors whose values stay on the board."""
+        return sorted(self.changing - self.may_leave)
+
+    def _reported(self) -> set[str]:
+        """The tensors that describe() lists as changing. The run expects all that it knows as such."""
+        return (self.changing & self.may_leave) | self._changing_in_run
+
     def has_news(self) -> bool:
         """Whether describe() has any tensor."""
-        return bool(self.changing or self.saved.keys() - self._in_run)
+        return bool(self._reported() or self.saved.keys() - self._in_run)
 
     def adopt(self, state: Mapping[str, Any]) -> None:
         """Takes the values of the run's model."""
@@ -1121,9 +1182,11 @@ class _Untrained:
             if _is_parameter(entries[name]):
                 _check_shape("the run's model", name, values[name].shape, entries[name])
         self._in_run = set(values)
-        self.changing.update(entry["name"] for entry in state["changing"])
-        _set_values(self._model, values)
-        self.saved.update((name, _array(entries[name])) for name in values)
+        self._changing_in_run = {entry["name"] for entry in state["changing"]}
+        self.changing |= self._changing_in_run
+        with _keeping_values(self._model, self.staying()):
+            _set_values(self._model, values)
+            self.saved.update((name, _array(entries[name])) for name in values)
 
     def reset(self) -> None:
         """Gives the changing tensors the values of the run's model."""
@@ -1131,12 +1194,19 @@ class _Untrained:
 
     def describe(self) -> dict[str, Any]:
         """As in the protocol: the tensors that change, and those that the run lacks."""
-        self.note_changes()
-        entries = _state(self._model)
-        return {"constants": [_described(name, values) for name, values in self.saved.items()
-                              if name not in self._in_run and name not in self.changing],
-                "changing": [_described(name, _array(entries[name])) for name in self.saved
-                             if name in self.changing],
+        entries, reported = _state(self._model), self._reported()
+
+        def entry_of(name: str) -> dict[str, Any]:
+            if name not in self.changing:
+                return _described(name, self.saved[name])
+            if name in self.may_leave:
+                return _described(name, _array(entries[name]))
+            # Even the values from before the training may be samples, unless they came from the run.
+            return _described(name, self.saved[name] if name in self._in_run else np.zeros_like(self.saved[name]))
+
+        return {"constants": [entry_of(name) for name in self.saved
+                              if name not in self._in_run and name not in reported],
+                "changing": [entry_of(name) for name in self.saved if name in reported],
                 "frozen_digest": self.digest()}
 
     def note_changes(self) -> None:
@@ -1160,6 +1230,35 @@ class _Untrained:
         entries = _state(self._model)
         self.changing.update(name for name, values in self.saved.items()
                              if not _are_same(_array(entries[name]), values))
+
+
+def _names_that_may_leave(model: torch.nn.Module, shared: Iterable[str]) -> set[str]:
+    """The names of the tensors that `shared` lists, and of the buffers of PyTorch's own mechanisms."""
+    entries = {_plain(name): value for name, value in model.state_dict(keep_vars=True).items()}
+    listed = list(map(_plain, [shared] if isinstance(shared, str) else shared))
+    unknown = [name for name in listed if name not in entries]
+    if unknown:
+        _refuse(f"shared lists {_listed(unknown)}, which the model's state_dict lacks; use the names of "
+                "model.state_dict()")
+    allowed = {id(entries[name]) for name in listed}
+    for module in model.modules():
+        names = _mechanism_buffers(module)
+        allowed.update(id(buffer) for name, buffer in module.named_buffers(recurse=False) if name in names)
+    return {name for name, value in entries.items() if id(value) in allowed}
+
+
+def _mechanism_buffers(module: Any) -> list[str]:
+    """The names of the buffers that PyTorch itself may change in this module; a subclass may have more."""
+    import torch
+    from torch.nn.utils.spectral_norm import SpectralNorm
+    if isinstance(module, torch.jit.ScriptModule):
+        sources = [module._c._type().qualified_name().partition("__torch__.")[2]]
+    else:
+        sources = [kind.__module__ for kind in type(module).__mro__]
+    spectral = [hook.name for hook in module._forward_pre_hooks.values() if isinstance(hook, SpectralNorm)]
+    return [*(name + vector for name in spectral for vector in ("_u", "_v")),
+            *(name for source, names in _MECHANISMS.items() for name in names
+              if any(one.startswith(source) for one in sources))]
 
 
 def _state(model: torch.nn.Module) -> dict[str, Any]:
@@ -1406,6 +1505,14 @@ class _Samples:
         if self._read_batch:
             return self._collate(self._read_batch(chosen.tolist()))
         return self._collate([self._data[int(index)] for index in chosen])
+
+    def repeating(self, indices: Array) -> _Samples:
+        """A copy that always gives one batch of these samples, even if the data set augments them at random."""
+        import torch
+        batch = self.batch(indices)
+        same: Any = copy.copy(self)
+        same.batch = lambda _: _map(lambda value: value.clone() if torch.is_tensor(value) else value, batch)
+        return cast(_Samples, same)
 
     def argument_for_targets(self, model: torch.nn.Module) -> Optional[str]:
         """The argument by which forward() could take the targets."""

@@ -63,7 +63,7 @@ def train():
         return loss(outputs, targets)
 
     data = tuple(column.chunk(2)[board] for column in (WORDS, X, Y))
-    signet.train(Model(1 - 2 * board), held_loss, data, held_out=data)
+    signet.train(Model(1 - 2 * board), held_loss, data, held_out=data, shared=["calls"])
 
 
 class Fleet(unittest.TestCase):

@@ -85,6 +85,18 @@ class Average(nn.Module):
         return inputs - self.level + self.calls % 5 / 10
 
 
+class Queue(nn.Module):
+    """Keeps rows that the predictions do not need."""
+
+    def __init__(self):
+        super().__init__()
+        self.register_buffer("rows", torch.zeros(4, WIDTH))
+
+    def forward(self, inputs):
+        self.rows = torch.cat([self.rows, inputs.detach()])[-4:]
+        return inputs
+
+
 POOL = {
     "frozen": lambda: dense().requires_grad_(False),
     "frozen norm": frozen_norm,
@@ -102,6 +114,8 @@ POOL = {
         quantization.MovingAveragePerChannelMinMaxObserver, ch_axis=1),
     "buffers": Buffers,
     "average": Average,
+    "queue": Queue,
+    "pruned norm": lambda: prune.random_unstructured(nn.BatchNorm1d(WIDTH), "bias", 0.3),
     "weight norm": lambda: nn.utils.weight_norm(dense()),
 }
 
@@ -133,8 +147,9 @@ def train():
     crashes = board == 0 and os.path.exists("crash")
     if crashes:
         os.remove("crash")
-    signet.train(model_of(case["layers"], 100 + board), loss, data, held_out=rows(case["seed"], 60),
-                 rounds=70 if crashes else None)
+    model = model_of(case["layers"], 100 + board)
+    signet.train(model, loss, data, held_out=rows(case["seed"], 60), rounds=70 if crashes else None,
+                 shared=[name for name in model.state_dict() if name.endswith((".level", ".calls"))])
 
 
 def without_untrained_tensors(path):
@@ -173,6 +188,7 @@ stop.rounds = {rounds}
         self.assertNotRegex(done.stderr, "seed|left out|Traceback")
         report, model = json.loads(Path("report.json").read_text()), model_of(layers, 7).eval()
         signet.load("end.safetensors", model)
+        self.assertFalse(any(layer.rows.any() for layer in model if isinstance(layer, Queue)))
         inputs, classes = rows(seed, 60)
         self.assertAlmostEqual(loss(model(inputs), classes).item(), report["test_loss"], delta=1e-5)
         self.assertRegex(done.stdout, "peak memory .* without the trainers")

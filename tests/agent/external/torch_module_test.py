@@ -33,8 +33,8 @@ torch.manual_seed(3)
 X, Y = torch.randn(40, 5), torch.arange(40) % 2
 
 
-def learner_of(model, data, loss=F.cross_entropy):
-    return signet._Learner(model, loss, signet._Samples(data), signet._Samples(data))
+def learner_of(model, data, loss=F.cross_entropy, shared=()):
+    return signet._Learner(model, loss, signet._Samples(data), signet._Samples(data), shared)
 
 
 def gradient_of(model, data, loss=F.cross_entropy):
@@ -529,6 +529,106 @@ class WholeState(unittest.TestCase):
         self.assert_same(model, stateful(3))
         with self.assertRaises(FileNotFoundError):
             signet.reload(self.path + ".typo/model.safetensors", model)
+
+
+class Memory(nn.Linear):
+    """Keeps its last rows once it has seen `delay` batches. With `recalls`, its answers depend on them."""
+
+    def __init__(self, recalls=False, delay=0):
+        super().__init__(5, 2)
+        self.recalls, self.delay = recalls, delay
+        self.register_buffer("rows", torch.ones(8, 5))
+        self.register_buffer("batches", torch.tensor(0))
+
+    def forward(self, inputs):
+        if self.training:
+            self.batches += 1
+            if self.batches > self.delay:
+                self.rows = torch.cat([self.rows, inputs])[-8:]
+        scores = super().forward(inputs)
+        return scores, torch.cdist(inputs, self.rows).amin(1) if self.recalls else None
+
+
+class OwnBuffers(unittest.TestCase):
+    START = {"rows": np.ones((8, 5), np.float32), "batches": np.array(0)}
+
+    def report_after_round(self, learner, constants=(), changing=()):
+        """The state that the board sends to a run that has these tensors of START."""
+        state = {"constants": [signet._described(name, self.START[name]) for name in constants],
+                 "changing": [signet._described(name, self.START[name]) for name in changing], "frozen_digest": ""}
+        learner.adopt({"parameters": [], "state": state})
+        list(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, 1, 0)))
+        report = learner.describe(learner.weights.get(), 64)["state"]
+        return {name: values.tolist() for name, values in signet._state_in(report).items()}
+
+    def test_one_that_predictions_do_not_need_stays_and_survives_a_merge(self):
+        for delay in 0, 2:
+            model = Memory(delay=delay)
+            learner = learner_of(model, (X, Y))
+            self.assertEqual([self.report_after_round(learner, self.START) for _ in range(2)], [{}, {}])
+            self.assertEqual(model.batches, 8)
+            self.assertTrue(all(row in X.tolist() for row in model.rows.tolist()))
+            self.assertFalse(learner.merges())
+
+    def test_random_augmentation_is_not_taken_for_its_effect(self):
+        class Noisy(D.TensorDataset):
+            def __getitem__(self, index):
+                return X[index] + dice.random(), Y[index]
+
+        dice = random.Random(1)
+        self.assertEqual(self.report_after_round(learner_of(Memory(), Noisy(X)), self.START), {})
+
+    def test_a_run_that_asks_for_it_gets_only_its_own_values(self):
+        self.assertEqual(self.report_after_round(learner_of(Memory(), (X, Y)), changing=self.START),
+                         {"rows": [[1] * 5] * 8, "batches": 0})
+
+    def test_a_run_that_lacks_it_gets_zeros(self):
+        model = Memory()
+        model(X)
+        self.assertEqual(self.report_after_round(learner_of(model, (X, Y))), {"rows": [[0] * 5] * 8, "batches": 0})
+
+    def test_one_that_any_output_needs_is_refused_by_name(self):
+        pattern = r"predictions need them: rows\. .*shared=\['rows'\]"
+        for call in signet.check, functools.partial(signet.train, rounds=0):
+            with self.assertRaisesRegex(ValueError, pattern):
+                call(Memory(True), F.cross_entropy, (X, Y))
+        late = learner_of(Memory(True, delay=2), (X, Y))
+        with self.assertRaisesRegex(ValueError, pattern):
+            self.report_after_round(late, self.START)
+
+    def test_only_the_listed_ones_are_sent(self):
+        model = Memory(True)
+        self.assertLess(signet.check(model, F.cross_entropy, (X, Y), shared=["rows"]), 1e-4)
+        report = self.report_after_round(learner_of(model, (X, Y), shared=["rows"]), self.START)
+        self.assertEqual(report, {"rows": model.rows.tolist()})
+        with self.assertRaisesRegex(ValueError, "shared lists row, .*state_dict"):
+            signet.train(model, F.cross_entropy, (X, Y), rounds=0, shared=["row"])
+
+    def test_a_subclass_of_a_mechanism_sends_only_the_buffers_of_pytorch(self):
+        class Recorder(quantization.MinMaxObserver):
+            def forward(self, inputs):
+                self.last = inputs[0].detach().clone()
+                return super().forward(inputs)
+
+        model = nn.Sequential(Recorder(), nn.Linear(5, 2))
+        model[0].register_buffer("last", torch.zeros(5))
+        report = self.report_after_round(learner_of(model, (X, Y)))
+        self.assertEqual([report["0." + name] for name in ("min_val", "max_val", "last")], [X.min(), X.max(), [0] * 5])
+
+    def test_the_names_of_batch_norm_do_not_make_a_buffer_shared(self):
+        def model_with(step):
+            model = nn.Linear(5, 2)
+            model.register_buffer("running_mean", torch.zeros(5))
+            model.register_buffer("running_var", torch.ones(5))
+            model.register_forward_pre_hook(lambda own, given: given[0] - own.running_mean.lerp_(given[0][0], step))
+            return model
+
+        with self.assertRaisesRegex(ValueError, "need them: running_mean\\."):
+            learner_of(model_with(0.5), (X, Y))
+        self.report_after_round(learner_of(model_with(0.5), (X, Y), shared=["running_mean"]))
+        constant = learner_of(model_with(0), (X, Y))
+        constant.adopt({"parameters": [], "buffers": [{"name": "running_mean", "shape": [5], "values": [2] * 5}]})
+        self.assertEqual(constant.describe(constant.weights.get(), 64)["buffers"][0]["values"], [2] * 5)
 
 
 class MergedStatistics(unittest.TestCase):
