@@ -76,8 +76,7 @@ Decision decide(const Evidence& evidence) {
                                                   : follow_others(evidence.review);
   }
   if (does_harm(evidence)) return Decision::DeclineWorse;
-  return is_worse_night(evidence) && !evidence.hold_is_over ? Decision::DeclineWorseNight
-                                                            : Decision::Take;
+  return is_worse_night(evidence) ? Decision::DeclineWorseNight : Decision::Take;
 }
 
 }  // namespace signet

@@ -42,7 +42,6 @@ struct Evidence {
   /// The held-out error of the night on which the old model was taken, and the new model's in the
   /// same unit; see good_night.hpp. None if the board does not compare nights.
   std::optional<double> good_night = {}, tonight = {};
-  bool hold_is_over = false;  ///< worse nights have lasted for a week
   OfferReview review = OfferReview::None;
 
   bool is_compared() const { return !forced && compared.samples >= kComparedSamplesMin; }

@@ -30,11 +30,12 @@ void add_night_score(const ModelScore& score, Metadata& metadata) {
 
 void add_nights(const Candidate& candidate, const ModelScore& score, const ModelLabels& in_use,
                 Evidence& evidence) {
-  if (candidate.hold == Candidate::Hold::Never || evidence.has_periods) return;
+  // A forecast holds out its newest samples, so each night's error is that of other days.
+  if (!candidate.may_be_held || evidence.has_periods || candidate.job.data.series.forecasts())
+    return;
   const auto [key, error] = good_night_detail::error_of(score);
   evidence.tonight = error;
   evidence.good_night = from_text<double>(in_use.text(key));
-  evidence.hold_is_over = candidate.hold == Candidate::Hold::Over;
 }
 
 std::string worse_night_text(const Evidence& evidence, const std::string& figures) {

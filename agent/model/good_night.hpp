@@ -1,5 +1,6 @@
 // Spoiled rows make the old and the new model look equally bad. A board therefore saves the result
-// with which it takes a model, and compares later nights with that one.
+// with which it takes a model, and compares later nights with that one. Time repairs no rows, so
+// it never ends such a *hold*.
 #pragma once
 
 #include <string>

@@ -27,8 +27,6 @@ struct Candidate {
     Offer,
     Renewal,  ///< the board's replica in a run that offers no model
   };
-  /// Whether the board keeps its model after a much worse night; see good_night.hpp.
-  enum class Hold { Never, Applies, Over };
 
   Job job;
   ModelCard card;  ///< with scales_on_boards, the board adds its own normalisation
@@ -44,7 +42,7 @@ struct Candidate {
   };
   /// The means of card_with_run_levels(), which choose_model() looks up; empty if there are none.
   std::vector<float> run_levels = {};
-  Hold hold = Hold::Never;
+  bool may_be_held = false;  ///< after a much worse night; see good_night.hpp
   OfferReview review = OfferReview::None;  ///< see ModelOffer
   std::optional<double> first_loss = {};   ///< see ModelOffer
 };

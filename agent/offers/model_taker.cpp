@@ -250,7 +250,6 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   if (choice.outcome == OfferOutcome::Taken) {
     if (decision.run != offer.run) decision.score = {};
     decision.loses_to_trivial.reset();
-    decision.first_held_offer = 0;
     decision.run = offer.run;
     decision.run_name = offer.run_name;
   }
@@ -261,8 +260,6 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
   decision.unfit = choice.unfit;
   decision.check = choice.check;
   decision.uncompared = !choice.is_compared;
-  if (choice.check == OfferCheck::WorseNight && decision.first_held_offer == 0)
-    decision.first_held_offer = offer.id;
   decision.left_out_percent = choice.left_out.percent;
   decision.stays_unusual = choice.left_out.lasts;
   decision.alarms = result.alarms;

@@ -116,9 +116,7 @@ void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
 std::optional<OfferClient::Fetched> OfferClient::take_fetched() {
   if (!active_ || active_->stage != Stage::Fetched) return std::nullopt;
   active_->stage = Stage::Deciding;
-  const auto last = decisions_.find(active_->offer.job);
-  return Fetched{active_->offer, active_->job_text, active_->file,
-                 last == decisions_.end() ? 0 : last->second.first_held_offer};
+  return Fetched{active_->offer, active_->job_text, active_->file};
 }
 
 void OfferClient::fetch_more() {

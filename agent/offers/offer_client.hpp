@@ -26,7 +26,6 @@ class OfferClient {
     ModelOffer offer;
     std::string job_text;
     std::shared_ptr<const Bytes> file;
-    std::uint64_t first_held_offer = 0;  ///< see BoardModel
   };
 
   explicit OfferClient(Decisions decisions = {}) : decisions_(std::move(decisions)) {}

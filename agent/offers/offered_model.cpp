@@ -90,16 +90,6 @@ bool has_room_for(ByteView file, const BoardModels& files) {
   return written && remove_file(path);
 }
 
-/// The ids of offers count milliseconds, on the coordinator's clock.
-Candidate::Hold hold_for(const OfferClient::Fetched& fetched) {
-  // The runs of a timer do not end exactly seven days apart.
-  constexpr std::chrono::milliseconds kWeek = std::chrono::hours(7 * 24 - 12);
-  const std::uint64_t first = fetched.first_held_offer;
-  const bool is_over =
-      first != 0 && fetched.offer.id >= first + static_cast<std::uint64_t>(kWeek.count());
-  return is_over ? Candidate::Hold::Over : Candidate::Hold::Applies;
-}
-
 }  // namespace offered_model_detail
 
 OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo& board,
@@ -139,7 +129,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   candidate->review = offer.review;
   candidate->first_loss = offer.first_loss;
   // A board that hides its decisions could not tell the owner of a hold.
-  if (!is_private) candidate->hold = hold_for(fetched);
+  candidate->may_be_held = !is_private;
   candidate->probe = [&](const DataSpec& inputs) {
     return probe_inputs(board.config, offer.job, inputs);
   };

@@ -93,7 +93,6 @@ flatbuffers::Offset<fb::BoardModel> stored(Builder& b, const BoardModel& m) {
   t.add_alarms(alarms);
   t.add_check(static_cast<std::uint8_t>(m.check));
   t.add_uncompared(m.uncompared);
-  t.add_first_held_offer(m.first_held_offer);
   return t.Finish();
 }
 
@@ -169,8 +168,7 @@ BoardModel model_of(const fb::BoardModel& t) {
           .loses_to_trivial = t.loses_to_trivial(),
           .alarms = alarms_of(t.alarms()),
           .check = check_of(t.check()),
-          .uncompared = t.uncompared(),
-          .first_held_offer = t.first_held_offer()};
+          .uncompared = t.uncompared()};
 }
 
 Result<ModelMessage> read(const fb::ModelOffers& t) {

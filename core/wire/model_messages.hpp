@@ -146,7 +146,6 @@ struct BoardModel {
   std::optional<AlarmReport> alarms = {};
   OfferCheck check = OfferCheck::Usual;  ///< of the last offer
   bool uncompared = false;               ///< no comparison of two models has led to `outcome`
-  std::uint64_t first_held_offer = 0;    ///< with WorseNight, since the model in use was taken
 
   bool operator==(const BoardModel&) const = default;
 };

@@ -3,10 +3,11 @@
 
     tests/lifecycle/bad_nights_test.py build/dev"""
 
+import datetime
 import random
 import sys
 
-from retrained_fleet import content, write
+from retrained_fleet import content, labels, write
 from retraining_test import REGRESSION, SHORT_WAIT, USELESS, FleetCase, main
 
 JOB = {**REGRESSION, "training.adapt": '"yes"'}
@@ -23,6 +24,14 @@ def readings(seed: str, spoiled: int = 0, factor: float = 1, count: int = 1500) 
     return "\n".join(lines) + "\n"
 
 
+def flows(days: int, gusty_from: int) -> str:
+    """Hourly readings, which become much harder to forecast on the day `gusty_from`."""
+    dice, start = random.Random(4), datetime.datetime(2025, 5, 5)
+    return "time,flow\n" + "".join(
+        f"{start + datetime.timedelta(hours=hour)},{20 + dice.gauss(0, 3 if hour >= 24 * gusty_from else 0.2):.3f}\n"
+        for hour in range(24 * days))
+
+
 class NightsCase(FleetCase):
     command = ("serve",)
 
@@ -35,20 +44,21 @@ class NightsCase(FleetCase):
         return [(one["problem"], one["boards"]) for one in self.fleet.health()["problems"] if one["needs_action"]]
 
 
-class Week(NightsCase):
-    def test_a_board_with_spoiled_rows_keeps_its_model_for_a_week(self) -> None:
+class Weeks(NightsCase):
+    def test_a_board_with_spoiled_rows_keeps_its_model_until_they_are_repaired(self) -> None:
         self.open_with("abc", moves_date=True)
         self.train(JOB)
         good = content(self.fleet.model("a"))
         write(self.fleet.log("a"), readings("a", spoiled=200))
-        for days in 0, 6:
+        for days in 0, 8, 400:
             self.fleet.calendar.pass_days(days)
             self.assertIn("a much worse night than the last good one: 'a'", self.train(JOB))
             self.assertIn(("worse_night", ["a"]), self.problems())
             self.assertEqual(content(self.fleet.model("a")), good)
             self.fleet.restart("a")
-        self.fleet.calendar.pass_days(1)
+        write(self.fleet.log("a"), readings("a"))
         self.assertIn("its model is in use on 'a', 'b', 'c'", self.train(JOB))
+        self.assertEqual(self.problems(), [])
 
 
 class BadNights(NightsCase):
@@ -61,6 +71,21 @@ class BadNights(NightsCase):
         self.assertEqual(self.states(), {"a": ("declined", "1"), "b": ("current", "2"), "c": ("current", "2")})
         self.fleet.ask(*self.fleet.health()["problems"][0]["command"].split()[1:])
         self.assertEqual(self.states()["a"], ("current", "2"))
+        self.assertEqual(self.problems(), [])
+
+    def test_a_forecast_is_taken_although_its_newest_days_are_much_harder(self) -> None:
+        self.open()
+        self.add("a", text=flows(40, gusty_from=40))
+        job = self.fleet.signet("init", self.fleet.log("a"), "--name", "j", "--forecast", "flow", "--ahead", "1h")
+        write(self.fleet.path("job.toml"), job.stdout)
+        errors = []
+        for run, days in ("1", 40), ("2", 55):
+            write(self.fleet.log("a"), flows(days, gusty_from=40))
+            self.fleet.await_boards()
+            self.fleet.signet("start", "job.toml", "--wait", "--agents", "1", "--rounds", "200")
+            self.assertEqual(self.states(), {"a": ("current", run)})
+            errors.append(float(labels(self.fleet.model("a"))["board_mean_error"]))
+        self.assertGreater(errors[1], 8 * errors[0])
         self.assertEqual(self.problems(), [])
 
     def test_a_declined_run_is_not_good_and_reaches_no_board_that_cannot_compare(self) -> None:

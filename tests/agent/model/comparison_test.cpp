@@ -155,19 +155,17 @@ TEST_CASE("with periods, models are compared on up to 20,000 normal samples",
 
 TEST_CASE("a board keeps its model after a much worse night, unless the new one has learned it",
           "[agent][decision]") {
-  const auto decision = [](double error, double old_error, bool hold_is_over = false) {
+  const auto decision = [](double error, double old_error) {
     return decide({.has_rival = true,
                    .compared = {100, error, old_error},
                    .good_night = 1,
-                   .tonight = error,
-                   .hold_is_over = hold_is_over});
+                   .tonight = error});
   };
   CHECK(decision(3.9, 3.9) == Decision::Take);
   CHECK(decision(4.1, 4.1) == Decision::DeclineWorseNight);
   CHECK(decision(9.1, 10) == Decision::DeclineWorseNight);
   CHECK(decision(8.9, 10) == Decision::Take);
-  CHECK(decision(9.1, 10, true) == Decision::Take);
-  CHECK(decision(16, 10, true) == Decision::DeclineWorse);
+  CHECK(decision(16, 10) == Decision::DeclineWorse);
 }
 
 TEST_CASE("a bad model on good rows is no worse night", "[agent][decision]") {

@@ -83,7 +83,7 @@ struct Board {
     candidate.card.run = to_hex(run);
     candidate.card.tensors = tensors;
     candidate.forced = forced;
-    candidate.hold = Candidate::Hold::Applies;
+    candidate.may_be_held = true;
     candidate.review = review;
     return choose_model(std::move(candidate), files, {}, {});
   }
