@@ -111,6 +111,8 @@ step_chart_install() {
     grep 'image: "localhost/signet-agent:latest"' <(in_cluster helm template "$root/deploy/helm/signet")
   check "image.tag is ignored" grep 'image: "localhost/signet-agent:mine"' \
     <(in_cluster helm template "$root/build/images/signet-chart.tgz" --set image.tag=mine)
+  check "a mistyped data folder would be created" grep -F '{path: "/srv/typo", type: Directory}' \
+    <(in_cluster helm template "$root/deploy/helm/signet" --set agent.dataPath=/srv/typo)
   check_refusal 'statepath' in_cluster helm template "$root/deploy/helm/signet" --set agent.statepath=/srv
   check_refusal 'server_key cannot be set' in_cluster helm template "$root/deploy/helm/signet" --set agent.config.server_key=x
   run_guide_commands "$(commands_of "$fleet_guide" chart)"

@@ -31,7 +31,8 @@ agent:
   # The folder on each node for the agent's key, models and privacy ledger. It must belong to the user 10001.
   # Two releases on one node need different folders.
   statePath: /var/lib/signet/state
-  # The folder on each node with its training data. Pods see it as /data.
+  # The folder on each node with its training data. Pods see it as /data, and do not start if it is missing.
+  # Leave out nodes without data with nodeSelector.
   dataPath: /var/lib/signet/data
   dataReadOnly: true  # false for data.delete_old
   # Ready agents that an upgrade replaces at a time. The others go on training. Unready agents are all replaced at once.

@@ -65,7 +65,7 @@ spec:
         - name: state
           hostPath: {path: {{ quote .Values.agent.statePath }}, type: DirectoryOrCreate}
         - name: data
-          hostPath: {path: {{ quote .Values.agent.dataPath }}, type: DirectoryOrCreate}
+          hostPath: {path: {{ quote .Values.agent.dataPath }}, type: Directory}
         - name: config
           configMap: {name: {{ .Release.Name }}-agent}
         - name: token
