@@ -271,8 +271,9 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   auto privacy = BoardPrivacy::open(config.privacy);
   if (!privacy) return fail(ExitCode::Configuration, privacy.error());
   const SavedRoute route(config.key_file, service_state_folder());
-  auto transport = AgentTransport::open(
-      {fixed_addresses(config.coordinator), kFrameMax, 64, std::move(*keys), route.read()});
+  const bool refuses_strangers = !*keys && config.encryption != config::EncryptionMode::Off;
+  auto transport = AgentTransport::open({fixed_addresses(config.coordinator), kFrameMax, 64,
+                                         std::move(*keys), route.read(), refuses_strangers});
   if (!transport) return fail(ExitCode::Network, transport.error());
   const auto data = std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
                                                 parse_memory(config.data_memory).value_or(0),

@@ -90,7 +90,8 @@ Keys make_keys() {
   keys.word<config::EncryptionMode>(
       {"encryption",
        "Whether to encrypt the connection. auto: encrypt if the agent has keys, otherwise connect "
-       "only to this machine; on: always encrypt; off: never encrypt (for trusted networks only)."},
+       "only to a coordinator of the same user on this machine; on: always encrypt; off: never "
+       "encrypt (for trusted networks only)."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"data.path",

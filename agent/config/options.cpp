@@ -39,7 +39,7 @@ void add_training_options(CommandOptions& run, AgentOptions& options) {
              "Split the data into n shards and use only shard i (0 to n - 1)");
   run.option("--encryption", options.encryption, "WHEN",
              "Encryption: on, off or auto; auto requires encryption unless the coordinator is "
-             "on this machine");
+             "this user's, on this machine");
   run.option("--log-level", options.log_level, "LEVEL", "Log level: debug, info, warning or error");
   run.option("--board-root", options.board_root, "DIR",
              "Folder that contains the host's /sys and /proc, for use in a container; default: /");

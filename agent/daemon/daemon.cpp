@@ -236,6 +236,7 @@ void AgentDaemon::look_for_trouble() {
   using Trouble = AgentTransport::Trouble;
   const Trouble trouble = transport_.trouble();
   if (trouble == Trouble::Denied) run_->step(KeyDenied{});
+  if (trouble == Trouble::Stranger) run_->step(StrangerListens{});
   if (trouble != Trouble::NoCommonGround && trouble != Trouble::Silent) return;
   // The transport repeats its attempts.
   ++handshakes_failed_;

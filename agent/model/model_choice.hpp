@@ -42,7 +42,7 @@ struct Candidate {
   };
   /// The means of card_with_run_levels(), which choose_model() looks up; empty if there are none.
   std::vector<float> run_levels = {};
-  bool may_be_held = false;  ///< after a much worse night; see good_night.hpp
+  bool may_be_held = false;                ///< after a much worse night; see good_night.hpp
   OfferReview review = OfferReview::None;  ///< see ModelOffer
   std::optional<double> first_loss = {};   ///< see ModelOffer
 };

@@ -93,6 +93,7 @@ class AgentSession {
   void on(Instant now, const Connected& event);
   void on(Instant now, const Disconnected& event);
   void on(Instant now, const KeyDenied& event);
+  void on(Instant now, const StrangerListens& event);
   void on(Instant now, const StopRequested& event);
 
   void on_message(Instant now, const Welcome& welcome);

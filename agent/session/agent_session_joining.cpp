@@ -382,4 +382,12 @@ void AgentSession::on(Instant now, const KeyDenied& /*event*/) {
   if (joining_.key_denied(now)) end_.exit(Ending::Refused, why);
 }
 
+void AgentSession::on(Instant /*now*/, const StrangerListens& /*event*/) {
+  end_.exit(
+      Ending::Refused,
+      "without keys, the agent trains only for a coordinator of its own user, but this one is "
+      "another user's, or the system does not tell whose it is; set encryption = \"on\" in the "
+      "coordinator's configuration, and let the agent join with a token from `signet token`");
+}
+
 }  // namespace signet

@@ -75,10 +75,12 @@ struct Connected {
 struct Disconnected {};
 /// The coordinator rejects this board's key.
 struct KeyDenied {};
+/// The agent has no keys, and the coordinator is not known to be its own user's.
+struct StrangerListens {};
 using AgentEvent =
     std::variant<Arrived, DataLoaded, SizesMeasured, BackboneMissing, DataChanged, DataFailed,
                  TrainerFailed, Trained, Measured, TensorsCollected, TimePassed, AllowanceChanged,
-                 Connected, Disconnected, KeyDenied, StopRequested>;
+                 Connected, Disconnected, KeyDenied, StrangerListens, StopRequested>;
 
 // Actions for the caller, to be performed in this order.
 

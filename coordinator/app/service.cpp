@@ -27,14 +27,14 @@ void warn_of_plain_network(const CoordinatorConfig& config) {
         "encryption is off: any machine that reaches {} can take part in training and read the "
         "traffic; turn encryption off only in a trusted network",
         config.listen);
-  log_info("traffic is not encrypted, because {} only admits this user and root", config.listen);
+  log_info("traffic is not encrypted, because {} only admits this user", config.listen);
 }
 
 /// Logs the refusal too, once a minute at most.
 std::function<std::vector<Bytes>()> refusal_of_strangers() {
   return [next_log = Instant::min()]() mutable {
     const std::string why =
-        "without keys, the coordinator admits only agents of its own user and of root; set "
+        "without keys, the coordinator admits only agents of its own user; set "
         "encryption = \"on\" in its configuration, and let the agent join with a token from "
         "`signet token`";
     if (steady_now() >= next_log) {

@@ -16,10 +16,10 @@ struct PageRequest {
   std::string_view authorization;  ///< header Authorization
   std::string_view query;          ///< part of the URL after the ?
   bool for_browser = true;         ///< the page itself; programs need not follow redirections
-  bool is_of_owner = false;        ///< see is_own_client()
+  bool is_of_owner = false;        ///< of the coordinator's user, unless that is root
 };
 
-/// Controls access to the page. On a loopback address, the coordinator's user and root need no key.
+/// Controls access to the page. On a loopback address, the coordinator's user needs no key.
 /// Otherwise the key must be in the link (?key=...), then in a cookie, or in "Authorization: Bearer
 /// ..." for programs. The Host header must name this machine. This prevents DNS rebinding, where
 /// scripts of another page read ours through the browser of an authorised user.

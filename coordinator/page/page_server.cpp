@@ -12,6 +12,7 @@
 
 #include <civetweb.h>
 #include <pthread.h>
+#include <unistd.h>
 
 #include "coordinator/page/compressed.hpp"
 #include "coordinator/page/fleet_json.hpp"
@@ -59,11 +60,12 @@ std::string_view header(const mg_connection* connection, const char* name) {
 }
 
 bool is_of_owner(const mg_request_info& request, const PageAddress& page) {
-  if (!page.is_loopback()) return false;
+  // Proxies and forwards often run as root, and pass on anyone's requests.
+  if (!page.is_loopback() || ::geteuid() == 0) return false;
   std::string own = page.listens_at();
   std::erase_if(own, [](char one) { return one == '[' || one == ']'; });
-  return is_own_client({request.remote_addr, static_cast<std::uint16_t>(request.remote_port)},
-                       {own, static_cast<std::uint16_t>(request.server_port)});
+  return is_own_peer({request.remote_addr, static_cast<std::uint16_t>(request.remote_port)},
+                     {own, static_cast<std::uint16_t>(request.server_port)});
 }
 
 bool reads_gzip(const mg_connection* connection) {

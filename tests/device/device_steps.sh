@@ -319,13 +319,12 @@ connection.request("GET", sys.argv[1]); print(connection.getresponse().status)' 
   inside touch "$config"
   inside systemctl restart signet-serve
   link=$(inside signet page)
-  expect "root does not get the page" [ "$(status_for root /metrics)" = 200 ]
+  expect "root gets the page without the key" [ "$(status_for root /metrics)" = 401 ]
   expect "another user gets the page" [ "$(status_for nobody /metrics)" = 401 ]
   expect "the key does not open the page" [ "$(status_for nobody "/metrics?${link#*\?}")" = 200 ]
   local code=0
   inside runuser -u nobody -- sh -c 'cd /tmp && timeout 20 signet-agent run --name other --data /dev/null' || code=$?
   expect "another user's agent is not refused" [ "$code" = 7 ]
-  expect_soon "the refusal is not logged" 10 journal_says signet-serve 'a connection was refused'
   inside systemctl stop signet-serve
   inside mv "$config.kept" "$config"
   inside systemctl start signet-agent signet-trainer

@@ -66,7 +66,7 @@ start_agent() { # JOB FOLDER NUMBER ARCH PORT AGENTS
   else
     mkdir -p "$2/agent-$3"
     STATE_DIRECTORY=$2/agent-$3 start_program "$2/agent-$3.log" "$4" agent/signet-agent run --name "agent-$3" \
-      --coordinator "tcp://127.0.0.1:$5" --data "$root/build/digits" --shard "$3/$6"
+      --coordinator "tcp://127.0.0.1:$5" --encryption off --data "$root/build/digits" --shard "$3/$6"
   fi
 }
 

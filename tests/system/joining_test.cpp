@@ -169,7 +169,7 @@ TEST_CASE("an agent without keys only connects to another machine if this is all
   Scene scene({}, Keys::None);
   // Not a loopback address, although a connection would not leave this machine.
   const std::string address = "tcp://0.0.0.0:" + std::to_string(scene.port());
-  auto agent = scene.start_agent(0, {"--coordinator", address});
+  auto agent = scene.start_agent(0, {"--coordinator", address, "--encryption", "auto"});
   require_exit(scene, agent, 3);
   CHECK(words_missing(agent.err(), {address, "signet-agent join", "--encryption off"}) == "");
 }

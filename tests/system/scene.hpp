@@ -161,7 +161,10 @@ class Scene {
           address(), std::string("--data"), data(), std::string("--shard"),
           std::to_string(index) + "/" + std::to_string(knobs_.agents)})
       words.push_back(word);
-    if (keys_ == Keys::Enrolled) words.insert(words.end(), {"--config", config(index)});
+    if (keys_ == Keys::Enrolled)
+      words.insert(words.end(), {"--config", config(index)});
+    else if (!tells_socket_owners() && std::ranges::count(more, "--config") == 0)
+      words.insert(words.end(), {"--encryption", "off"});
     return with_options(std::move(words), more);
   }
   static std::string name_of(std::size_t index) { return "agent-" + std::to_string(index); }

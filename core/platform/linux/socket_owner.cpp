@@ -81,14 +81,13 @@ bool tells_socket_owners() {
   return !looks_like_other_users() && finds_own_listener();
 }
 
-bool is_own_client(const TcpEnd& client, const TcpEnd& server) {
+bool is_own_peer(const TcpEnd& peer, const TcpEnd& own) {
   using namespace socket_owner_detail;
-  const auto entry = entry_of(client, server);
+  const auto entry = entry_of(peer, own);
   // A closed socket has no inode, and may show user 0 while its request is still readable. If the
   // socket is gone, the entry may be that of another user's listener.
-  if (!entry || entry->idiag_inode == 0 || entry->id.idiag_dport != htons(server.port))
-    return false;
-  return entry->idiag_uid == 0 || (entry->idiag_uid == ::geteuid() && !looks_like_other_users());
+  if (!entry || entry->idiag_inode == 0 || entry->id.idiag_dport != htons(own.port)) return false;
+  return entry->idiag_uid == ::geteuid() && !looks_like_other_users();
 }
 
 }  // namespace signet

@@ -6,7 +6,7 @@ bool tells_socket_owners() {
   return false;
 }
 
-bool is_own_client(const TcpEnd& /*client*/, const TcpEnd& /*server*/) {
+bool is_own_peer(const TcpEnd& /*peer*/, const TcpEnd& /*own*/) {
   return false;
 }
 

@@ -1,5 +1,5 @@
-// Any user of a machine can connect to a loopback address. These functions tell the coordinator's
-// own user from the others. linux/ and macos/ each define them.
+// Any user of a machine can connect to a loopback address, or listen there. These functions tell
+// this process's user from the others. linux/ and macos/ each define them.
 #pragma once
 
 #include <cstdint>
@@ -13,11 +13,12 @@ struct TcpEnd {
   std::uint16_t port = 0;
 };
 
-/// False if the system does not tell who owns a socket, so that is_own_client() is never true.
+/// False if the system does not tell who owns a socket, so that is_own_peer() is never true.
 bool tells_socket_owners();
 
-/// True if the socket at `client` is open, is connected to `server`, and belongs to this process's
-/// user or to root. Asks the kernel, which takes some microseconds.
-bool is_own_client(const TcpEnd& client, const TcpEnd& server);
+/// True if the socket at `peer` is open, is connected to `own`, and belongs to this process's user.
+/// Root is no exception, because a forward that root runs is anyone's. Asks the kernel, which takes
+/// some microseconds.
+bool is_own_peer(const TcpEnd& peer, const TcpEnd& own);
 
 }  // namespace signet

@@ -83,7 +83,7 @@ class CoordinatorTransport {
     std::size_t message_max = 0;  ///< > 0: limit of a frame; larger ones close their connection
     int queue_max = 64;           ///< > 0: limit of queued messages per peer and direction
     std::optional<Encryption> encryption = {};  ///< none: anybody may connect and read all traffic
-    /// If set, only this user and root are admitted; see socket_owner.hpp. It gives the answer to
+    /// If set, only this user is admitted; see socket_owner.hpp. It gives the answer to
     /// each message of anybody else.
     std::function<std::vector<Bytes>()> refuse_stranger = {};
   };
@@ -168,6 +168,8 @@ class AgentTransport {
     int queue_max = 64;
     std::optional<Encryption> encryption = {};
     std::optional<LastRoute> last_route = {};  ///< of an earlier process
+    /// If true, messages travel only to and from a coordinator of this user; see socket_owner.hpp.
+    bool refuses_strangers = false;
   };
   /// Fails with Malformed. It is no error if the coordinator cannot be reached; see send().
   static Result<std::unique_ptr<AgentTransport>> open(const Options& options);
@@ -197,8 +199,9 @@ class AgentTransport {
   /// Reason for failed handshakes since the last call. Denied: the coordinator rejects this board's
   /// key. NoCommonGround: it has another key, or only one side uses encryption; it has closed
   /// several handshakes in a row, which does not happen in a restart. Silent: it accepted the
-  /// connection, but did not answer for 10 s.
-  enum class Trouble { None, Denied, NoCommonGround, Silent };
+  /// connection, but did not answer for 10 s. Stranger: with `refuses_strangers`, it is another
+  /// user's, or the system does not tell whose it is.
+  enum class Trouble { None, Denied, NoCommonGround, Silent, Stranger };
   virtual Trouble trouble() = 0;
 };
 

@@ -13,12 +13,16 @@
 #include "core/platform/system_error.hpp"
 #include "core/platform/zmq/zmq_authenticator.hpp"
 #include "core/platform/zmq/zmq_monitor.hpp"
+#include "core/platform/zmq/zmq_own_peers.hpp"
 
 namespace signet {
 namespace zeromq {
 
 // The first is the longest pause between two attempts.
 constexpr int kRetryMaxMs = 2000, kConnectMaxMs = 3000;
+// A connection that the coordinator has just closed has no owner either, so it takes this number of
+// failed checks in a row to tell a stranger from a restart.
+constexpr unsigned kChecksOfStranger = 3;
 
 Result<Endpoint> address_of(const std::string& text) {
   auto address = parse_endpoint(text);
@@ -97,12 +101,18 @@ class Agent final : public AgentTransport {
 
   bool receive(Received& into) override {
     if (current_ == nullptr || !current_->dealer.take(false, into, traffic_)) return false;
+    if (options_.refuses_strangers) {
+      // libzmq reconnects by itself, and reports a connection before it delivers its messages.
+      const std::uint64_t discarded = discarded_;
+      look_at_all();
+      if (discarded_ != discarded) return false;
+    }
     dialler_.heard();
     return true;
   }
 
   bool send(const std::vector<Bytes>& frames) override {
-    if (!dialler_.is_connected()) look_at_all();
+    if (!dialler_.is_connected() || options_.refuses_strangers) look_at_all();
     const bool sent = current_ != nullptr && send_message(current_->dealer.use(), nullptr, frames);
     traffic_.sent += sent ? wire_size(frames, frame_extra()) : 0;
     traffic_.lost += sent ? 0 : 1;
@@ -203,7 +213,12 @@ class Agent final : public AgentTransport {
       dialler_.failed(steady_now(), attempt.route, failure);
     };
     switch (news) {
-      case News::Connected: return use_connection(attempt);
+      case News::Connected:
+        if (!options_.refuses_strangers || has_own_peer(attempt.monitor.descriptor()))
+          return use_connection(attempt);
+        discard(attempt);
+        if (++failed_checks_ < kChecksOfStranger) return dialler_.restart(steady_now());
+        return fail(Dialler::Failure::Rejected, Trouble::Stranger);
       case News::Lost:
         if (&attempt == current_) dialler_.lost(steady_now());
         return;
@@ -223,11 +238,19 @@ class Agent final : public AgentTransport {
     }
   }
 
+  /// Drops the attempt's unread messages, and keeps it from connecting again by itself.
+  void discard(Attempt& attempt) {
+    if (&attempt == current_) current_ = nullptr;
+    attempt.close_at_once();
+    ++discarded_;
+  }
+
   void use_connection(Attempt& attempt) {
     const std::string& host = attempt.route.to.host;
     dialler_.connected(attempt.route, is_host_name(host) ? attempt.monitor.peer() : host);
     trouble_ = Trouble::None;  // from other addresses, or earlier attempts
     ++connections_;
+    failed_checks_ = 0;
     // Resets the descriptor; no message has come yet.
     if (std::exchange(current_, &attempt) != &attempt) attempt.dealer.pending();
   }
@@ -281,7 +304,8 @@ class Agent final : public AgentTransport {
   std::vector<std::unique_ptr<Attempt>> attempts_;
   Attempt* current_ = nullptr;           // the attempt with the current or last connection
   std::vector<WatchedSocket*> sockets_;  // for wait()
-  std::uint64_t dealers_ = 0, connections_ = 0;
+  std::uint64_t dealers_ = 0, connections_ = 0, discarded_ = 0;
+  unsigned failed_checks_ = 0;  // of the coordinator's user, in a row
   Trouble trouble_ = Trouble::None;
   NowAndThen look_anyway_;
   Traffic traffic_;

@@ -70,6 +70,7 @@ ConnectionMonitor::News ConnectionMonitor::next() {
     switch (event) {
       case ZMQ_EVENT_CONNECTED:
         reached_ = steady_now();
+        descriptor_ = value;
         peer_ = ip_address_of_peer(value);
         stage_ = Stage::Accepted;
         break;

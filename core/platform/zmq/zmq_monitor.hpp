@@ -44,12 +44,15 @@ class ConnectionMonitor {
   Stage failed_at() const { return failed_at_; }
   /// The IP address of the last TCP connection; "" if that was closed at once.
   const std::string& peer() const { return peer_; }
+  /// That of the last TCP connection. libzmq may have closed it and used it again since.
+  int descriptor() const { return descriptor_; }
 
  private:
   News after_handshake_failed();
 
   WatchedSocket events_;
   std::string peer_;
+  int descriptor_ = -1;
   Stage stage_ = Stage::Resolving, failed_at_ = Stage::Resolving;
   void* watched_ = nullptr;  // libzmq's handle of the socket
   Instant reached_{};        // time of the last TCP connection

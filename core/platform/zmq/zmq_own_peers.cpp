@@ -34,6 +34,11 @@ TcpEnd end_of(int descriptor, int (*get)(int, sockaddr*, socklen_t*)) {
 
 }  // namespace own_peers_detail
 
+bool has_own_peer(int descriptor) {
+  using own_peers_detail::end_of;
+  return is_own_peer(end_of(descriptor, ::getpeername), end_of(descriptor, ::getsockname));
+}
+
 bool OwnPeers::admits(int descriptor, const std::string& routing_id) {
   using namespace own_peers_detail;
   if (descriptor < 0 || routing_id.empty()) return false;
@@ -51,9 +56,7 @@ bool OwnPeers::admits(int descriptor, const std::string& routing_id) {
     known = {inode, "", ""};
     return false;
   }
-  if (!is_own_client(end_of(descriptor, ::getpeername), end_of(descriptor, ::getsockname)) ||
-      inode_of(descriptor) != inode)
-    return false;
+  if (!has_own_peer(descriptor) || inode_of(descriptor) != inode) return false;
   // libzmq gives each connection a new id, so this is usually a last message of the closed one.
   if (is_known && routing_id.starts_with('\0')) return true;
   if (const auto old = descriptors_.find(known.routing_id);

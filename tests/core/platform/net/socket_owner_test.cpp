@@ -22,14 +22,13 @@ TEST_CASE("only an open and connected socket has an owner", "[core][platform]") 
   const sockaddr address = loopback(server.port);
   REQUIRE(::connect(descriptor, &address, sizeof address) == 0);
   const TcpEnd client = end_of(descriptor);
-  CHECK(is_own_client(client, server) == tells_socket_owners());
+  CHECK(is_own_peer(client, server) == tells_socket_owners());
   ::shutdown(descriptor, SHUT_WR);
-  CHECK(is_own_client(client, server) == tells_socket_owners());
+  CHECK(is_own_peer(client, server) == tells_socket_owners());
   ::close(descriptor);
-  CHECK_FALSE(is_own_client(client, server));
-  CHECK_FALSE(
-      is_own_client({"127.0.0.1", parse_endpoint(other_listener.endpoint())->port}, server));
-  CHECK_FALSE(is_own_client({}, server));
+  CHECK_FALSE(is_own_peer(client, server));
+  CHECK_FALSE(is_own_peer({"127.0.0.1", parse_endpoint(other_listener.endpoint())->port}, server));
+  CHECK_FALSE(is_own_peer({}, server));
 }
 
 }  // namespace signet::test::socket_owner_test

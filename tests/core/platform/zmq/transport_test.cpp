@@ -5,6 +5,7 @@
 #include <signal.h>
 
 #include "core/platform/files/files.hpp"
+#include "core/platform/net/socket_owner.hpp"
 #include "tests/core/platform/transport_support.hpp"
 #include "tests/core/platform/words.hpp"
 #include "tests/support/catch.hpp"
@@ -34,6 +35,33 @@ TEST_CASE("requests arrive with their sender, and replies reach that sender alon
   CHECK(texts(got) == Texts{"for b", "", "!"});
   CHECK_FALSE(a->receive(got));
   CHECK_FALSE(b->receive(got));
+}
+
+// tests/lifecycle/other_users_test.py has the coordinators of other users.
+TEST_CASE("an agent that refuses strangers follows its user's coordinator through restarts",
+          "[core][platform][transport]") {
+  auto coordinator = open_coordinator("tcp://127.0.0.1:" + std::to_string(free_ports()));
+  const std::string address = coordinator->agent_endpoint();
+  const auto opened = AgentTransport::open(
+      {.coordinator = address, .message_max = kMessageMax, .refuses_strangers = true});
+  REQUIRE(opened);
+  AgentTransport& agent = **opened;
+  Received got;
+  if (!tells_socket_owners()) {
+    CHECK(eventually([&] {
+      return !take_soon(agent, got) && agent.trouble() == AgentTransport::Trouble::Stranger;
+    }));
+    CHECK_FALSE(agent.send({text_bytes("hello")}));
+    return;
+  }
+  for (int start = 0; start < 4; ++start) {
+    REQUIRE(coordinator->send(introduce(agent, *coordinator, "a"), {text_bytes("welcome")}));
+    REQUIRE(take(agent, got));
+    CHECK(texts(got) == Texts{"welcome"});
+    CHECK(agent.trouble() == AgentTransport::Trouble::None);
+    coordinator.reset();
+    coordinator = open_coordinator(address);
+  }
 }
 
 TEST_CASE("a closed connection is noticed without a message", "[core][platform][transport]") {
