@@ -58,10 +58,9 @@ std::string contact_text(const BoardModelsAnswer& board) {
 
 std::string left_out_line(const BoardModelsAnswer& board, const ModelAnswer& model) {
   return fmt::format(
-      "{0}: {1} % of its rows are anomalies that the job {2} does not learn; if they are normal, "
-      "run `signet deploy {3} {0} --new-normal`\n",
-      board.name, model.left_out_percent, model.job,
-      model.offered.empty() ? model.id : model.offered);
+      "{}: {} % of its rows are anomalies that the job {} does not learn{}\n", board.name,
+      model.left_out_percent, model.job,
+      model.command.empty() ? "" : "; if they are normal, run `" + model.command + "`");
 }
 
 std::string alarm_lines(const BoardModelsAnswer& board, const ModelAnswer& model) {
@@ -132,7 +131,11 @@ std::string models_table(std::span<const BoardModelsAnswer> boards, const TextLa
   std::string reasons;
   bool has_live_errors = false;
   for (const BoardModelsAnswer& board : boards) {
-    if (board.models.empty()) rows.push_back(row_of(board, ModelAnswer(), layout));
+    if (board.models.empty()) {
+      rows.push_back(row_of(board, ModelAnswer(), layout));
+      constexpr std::size_t kStateColumn = 6;
+      if (!board.retired_jobs.empty()) rows.back()[kStateColumn] = "its job is retired";
+    }
     const bool has_own_job = std::ranges::any_of(
         board.models, [](const ModelAnswer& one) { return one.state != ModelState::OtherData; });
     for (const ModelAnswer& model : board.models) {

@@ -174,35 +174,30 @@ std::vector<BoardModelsAnswer> await_boards(const Asked& asked, const std::strin
   return {};
 }
 
-/// With what the boards have fetched of the model since the run's end.
-BoardTraffic latest_traffic(const Asked& asked, const RunResult& run) {
+/// The boards decide on a model, and fetch it, after the end of its run.
+void refresh(const Asked& asked, RunResult& run) {
   const auto coordinator = connect_to(asked);
-  if (!coordinator) return run.traffic;
-  const auto status = coordinator->ask(status_question(), read_status);
-  if (status && status->id == run.id) return status->traffic;
-  const auto runs = coordinator->ask(runs_question(run.id), read_runs);
-  return runs && !runs->empty() ? runs->front().traffic : run.traffic;
+  if (!coordinator) return;
+  if (const auto status = coordinator->ask(status_question(), read_status);
+      status && status->id == run.id) {
+    run.traffic = status->traffic;
+    run.judged = status->judged;
+  } else if (const auto runs = coordinator->ask(runs_question(run.id), read_runs);
+             runs && !runs->empty()) {
+    run.traffic = runs->front().traffic;
+    run.judged = runs->front().judged;
+  }
 }
 
 std::string result_json(const RunResult& run, bool is_good) {
   const auto number = [](const std::optional<std::uint64_t>& bytes) {
     return bytes ? std::to_string(*bytes) : "null";
   };
-  return fmt::format(R"({{"id": "{}", "state": "{}", "good": {}, "bytes_up_per_agent": {}, )"
-                     R"("bytes_down_per_agent": {}}})"
+  return fmt::format(R"({{"id": "{}", "state": "{}", "standing": "{}", "good": {}, )"
+                     R"("bytes_up_per_agent": {}, "bytes_down_per_agent": {}}})"
                      "\n",
-                     run.id, to_string(run.state), is_good, number(run.traffic.up),
-                     number(run.traffic.down));
-}
-
-/// The boards decide after the end of a run, so the coordinator is asked again.
-bool is_declined(const Asked& asked, const RunResult& run) {
-  const auto coordinator = connect_to(asked);
-  const auto status =
-      coordinator ? coordinator->ask(status_question(), read_status) : coordinator.error();
-  return status && std::ranges::any_of(status->jobs, [&run](const JobHealth& job) {
-           return job.name == run.job && job.deployed_run == run.id && job.good_run != run.id;
-         });
+                     run.id, to_string(run.state), to_string(run.judged.standing), is_good,
+                     number(run.traffic.up), number(run.traffic.down));
 }
 
 std::string false_alarms_of(const RunResult& run) {
@@ -214,7 +209,7 @@ enum class Lead { LastWeek, FalseAlarms, Other };
 
 /// Held-out rows come from quiet blocks, so their false alarms would hide a flood of alarms.
 Lead lead_of(const RunResult& run, std::span<const BoardModelsAnswer> boards) {
-  if (!run.good || !run.is_of_faults) return Lead::Other;
+  if (!run.judged.good || !run.is_of_faults) return Lead::Other;
   if (!last_week_text(boards, run.job).empty()) return Lead::LastWeek;
   return run.false_alarms.in_1000 ? Lead::FalseAlarms : Lead::Other;
 }
@@ -247,7 +242,8 @@ std::string closing_lines(const Asked& asked, const RunResult& run,
       coordinator ? coordinator->ask(status_question(), read_status) : coordinator.error();
   const std::vector<JobHealth> jobs = status ? status->jobs : std::vector<JobHealth>();
   const auto job = std::ranges::find(jobs, run.job, &JobHealth::name);
-  if (job == jobs.end()) return run.withheld.empty() ? text : text + run.withheld + "\n";
+  if (job == jobs.end())
+    return run.judged.withheld.empty() ? text : text + run.judged.withheld + "\n";
   text += health_line(*job) + "\n";
   for (const std::string& line : remedy_lines(*job)) text += line + "\n";
   return text;
@@ -257,7 +253,9 @@ ExitCode code_of(const EndedRun& run) {
   if (!run.problem.empty()) return ExitCode::State;
   if (run.result.state == RunStatus::Failed) return ExitCode::TrainingFailed;
   if (run.result.state != RunStatus::Done) return ExitCode::RunStopped;
-  return run.result.good || run.result.awaits_faults ? ExitCode::Done : ExitCode::RunUseless;
+  const StandingAnswer& judged = run.result.judged;
+  return judged.good || judged.standing == Standing::NothingToLearn ? ExitCode::Done
+                                                                    : ExitCode::RunUseless;
 }
 
 std::string ending_text(const EndedRun& ended, std::span<const BoardModelsAnswer> boards) {
@@ -268,13 +266,15 @@ std::string ending_text(const EndedRun& ended, std::span<const BoardModelsAnswer
   if (run.model.empty()) return "is done, but has no model: " + run.ended;
   const char* subject = run.is_of_network ? " (network alone)" : "";
   const std::string result = run.score.known() ? ": " + result_in_use_text(run) + subject : "";
-  if (!run.withheld.empty()) return "is done, but its model is withheld";
+  if (run.judged.standing == Standing::Withheld) return "is done, but its model is withheld";
+  if (run.judged.is_declined) return "is done, but the boards have declined its model";
   const Lead lead = lead_of(run, boards);
   if (lead == Lead::LastWeek) return "is done: " + last_week_text(boards, run.job);
   if (lead == Lead::FalseAlarms) return "is done: false alarms in " + false_alarms_of(run);
-  if (run.good) return "is done" + result;
-  std::string useless = "is done, but its model is not clearly better than the trivial answer";
-  if (run.is_of_faults) return useless;
+  if (run.judged.good) return "is done" + result;
+  if (run.is_of_faults) return "is done, but its model has not learned the faults";
+  const std::string useless =
+      "is done, but its model is not clearly better than the trivial answer";
   return useless + result + (leads_with_adapted(run) ? ", against " : " against ") +
          score_figure(run.trivial, run.targets);
 }
@@ -294,16 +294,13 @@ ExitCode wait_for_run(const Asked& asked, std::uint64_t number) {
   if (!ended) return answer_failed(ended.error());
   // A board's decision brings its report of alarms, so the health is asked for afterwards.
   const std::vector<BoardModelsAnswer> boards = await_boards(briefly, id);
-  ended->result.traffic = latest_traffic(briefly, ended->result);
-  // Quick boards have declined a run before its result is read, which then is not good.
-  const bool declined = is_declined(briefly, ended->result);
-  const bool is_good =
-      !declined && code_of(*ended) == ExitCode::Done && !ended->result.awaits_faults;
-  const ExitCode code = declined ? ExitCode::RunUseless : code_of(*ended);
-  const std::string ending =
-      declined ? "is done, but the boards have declined its model" : ending_text(*ended, boards);
-  const std::string offer = is_good || declined ? offer_summary(boards, id)
-                                                : "no earlier model on the boards is replaced\n";
+  refresh(briefly, ended->result);
+  const ExitCode code = code_of(*ended);
+  const bool is_good = code == ExitCode::Done && ended->result.judged.good;
+  const std::string ending = ending_text(*ended, boards);
+  const std::string offer = is_good || ended->result.judged.is_declined
+                                ? offer_summary(boards, id)
+                                : "no earlier model on the boards is replaced\n";
   const ExitCode shown =
       show_answer(asked.json ? result_json(ended->result, is_good)
                              : fitted(fmt::format("run {} {}\n{}{}", id, ending, offer,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <ctime>
 #include <map>
 #include <vector>
@@ -11,6 +12,7 @@
 #include "coordinator/console/progress.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/differing_keys.hpp"
+#include "core/data/names.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
@@ -18,6 +20,12 @@ namespace runs_tables_detail {
 
 std::string or_dash(const std::string& text) {
   return text.empty() ? "-" : text;
+}
+
+/// Without it, a model that never names a fault would look perfect.
+std::string recall_text(const RunResult& run) {
+  if (!run.is_of_faults || !run.weakest.recall) return "";
+  return fmt::format(", recall {:.0f} %", std::floor(100 * *run.weakest.recall));
 }
 
 /// Scripts read the result of the shared model.
@@ -62,12 +70,20 @@ std::string class_text(const ClassAnswer& one, const RunResult& run, ScoreStyle 
 
 /// "" unless the result needs a warning.
 std::string verdict_line(const RunResult& run) {
+  if (run.is_of_faults && run.judged.standing == Standing::NotUseful)
+    return "run " + run.id + ": the model is not useful, because it has not learned the faults\n";
   const bool hardly = run.verdict == to_string(Verdict::HardlyBetter);
   if (!hardly && run.verdict != to_string(Verdict::NoBetter)) return "";
   return fmt::format(
       "run {}: the model is {} better than the trivial answer (the best prediction without a "
       "model)\n",
       run.id, hardly ? "hardly" : "no");
+}
+
+/// A pipe has the accuracy in its column, which says nothing about the faults.
+std::string faults_line(const RunResult& run, const TextLayout& layout) {
+  if (!layout.is_full() || recall_text(run).empty()) return "";
+  return "run " + run.id + ": " + result_in_use_text(run) + "\n";
 }
 
 std::string model_of(const RunResult& run) {
@@ -82,9 +98,19 @@ std::string network_line(std::span<const RunResult> runs) {
 }
 
 std::string state_text(const RunResult& run) {
-  if (!run.withheld.empty()) return "withheld";
-  if (run.is_declined) return "declined";
+  const Standing standing = run.judged.standing;
+  if (standing == Standing::Withheld || standing == Standing::Declined) return to_string(standing);
+  if (standing == Standing::InReview) return "in review";
   return run.state == RunStatus::Collecting ? "running" : to_string(run.state);
+}
+
+std::string standing_lines(const RunResult& run) {
+  const StandingAnswer& judged = run.judged;
+  const std::string name = "run " + run.id;
+  if (judged.is_declined) return name + " was declined by " + names_text(judged.declined_by) + "\n";
+  if (judged.standing != Standing::Withheld) return "";
+  return name + " was withheld: " + judged.withheld + "\n" +
+         (judged.losses.empty() ? "" : "deploying it would give up " + judged.losses + "\n");
 }
 
 std::string traffic_cell(const RunResult& run) {
@@ -148,10 +174,12 @@ Section votes_section(std::span<const RunResult> runs) {
 std::string result_in_use_text(const RunResult& run) {
   if (run.is_untested) return "untested";
   if (run.is_of_faults && run.false_alarms.in_1000)
-    return "false alarms " + false_alarms_count_text(run.false_alarms);
+    return "false alarms " + false_alarms_count_text(run.false_alarms) +
+           runs_tables_detail::recall_text(run);
   if (leads_with_adapted(run))
-    return score_text(run.adapted, run.targets, measure_of(run)) + ", adapted";
-  return score_text(run.score, run.targets, measure_of(run));
+    return score_text(run.adapted, run.targets, measure_of(run)) + ", adapted" +
+           runs_tables_detail::recall_text(run);
+  return score_text(run.score, run.targets, measure_of(run)) + runs_tables_detail::recall_text(run);
 }
 
 std::string traffic_text(const BoardTraffic& traffic) {
@@ -194,7 +222,7 @@ std::string runs_table(std::span<const RunResult> runs, const TextLayout& layout
                detail::or_dash(detail::model_of(run))});
     if (run.state == RunStatus::Unreadable || run.state == RunStatus::Failed || run.awaits_faults)
       errors += "run " + run.id + ": " + run.ended + "\n";
-    errors += detail::verdict_line(run);
+    errors += detail::faults_line(run, layout) + detail::verdict_line(run);
   }
   table.add_lines(errors + detail::network_line(runs));
   return table.text(layout);
@@ -243,9 +271,9 @@ std::string comparison_table(std::span<const RunResult> runs, const TextLayout& 
   table.add_lines(detail::keys_section(runs).text("keys that differ", layout) +
                   detail::network_line(runs));
   for (const RunResult& run : runs) {
-    table.add_lines(detail::verdict_line(run) + detail::remark_lines(run));
-    if (!run.withheld.empty())
-      table.add_lines("run " + run.id + " was withheld: " + run.withheld + "\n");
+    table.add_lines(detail::faults_line(run, layout) + detail::verdict_line(run) +
+                    detail::remark_lines(run));
+    table.add_lines(detail::standing_lines(run));
     if (!run.model.empty())
       table.add_lines("model of run " + run.id + ": " + detail::model_of(run) + "\n",
                       Shown::Detail);

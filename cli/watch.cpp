@@ -1,5 +1,7 @@
 #include "cli/watch.hpp"
 
+#include "coordinator/runs/run_history.hpp"
+
 namespace signet {
 
 namespace {
@@ -25,7 +27,7 @@ ExitCode watch_run(const Asked& asked,
   const auto state_file = state_file_of(asked);
   if (!state_file) return asking_failed(state_file.error());
   if (state_file->empty()) return asking_failed(coordinator.error());
-  const auto run = read_saved_run(*state_file);
+  const auto run = read_judged_run(*state_file);
   if (!run) return answer_failed(run.error());
   const ExitCode shown = show_answer(saved(*run, asked));
   return shown == ExitCode::Done ? exit_code_of(run->status) : shown;

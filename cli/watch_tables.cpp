@@ -43,8 +43,10 @@ std::string shown_ratio(const std::optional<double>& ratio) {
 
 std::string shown_state(const StatusAnswer& s) {
   const std::string state = to_string(s.state);
+  const Standing standing = s.judged.standing;
+  const bool is_held = standing == Standing::Withheld || standing == Standing::Declined;
   if (!is_open(s.state))
-    return state + (s.withheld.empty() ? "" : ", but withheld") +
+    return state + (is_held ? std::string(", but ") + to_string(standing) : "") +
            (s.ended.empty() || s.ended == state ? "" : ": " + s.ended) +
            (s.serving ? " (the coordinator is idle)" : " (no coordinator is running)");
   if (!s.ended.empty()) return state + ": " + s.ended;
@@ -199,9 +201,9 @@ void add_progress(const StatusAnswer& s, const TextLayout& layout, TextTable& ta
   add_unless_empty("reason", s.waiting, table);
   add_unless_empty("PROBLEM", s.problem, table);
   // The health line has the present cause.
-  if (s.jobs.empty()) add_unless_empty("WITHHELD", s.withheld, table);
+  if (s.jobs.empty()) add_unless_empty("WITHHELD", s.judged.withheld, table);
   table.add({"agents", agents_text(s, layout)}, shown_if(is_open(s.state), Shown::Detail));
-  if (s.withheld.empty())
+  if (s.judged.withheld.empty())
     for (const std::string& line : s.slow_boards) table.add({"attendance", line});
   if (s.state == RunStatus::Collecting) table.add({"open round", shown_votes(s)}, Shown::Detail);
   if (!s.rule.empty()) table.add({"voting rule", s.rule}, Shown::Detail);

@@ -5,6 +5,7 @@
 #include "cli/orders.hpp"
 #include "cli/runs_tables.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/runs/run_history.hpp"
 #include "coordinator/runs/run_origin.hpp"
 #include "coordinator/runs/saved_runs.hpp"
 #include "core/base/text.hpp"
@@ -34,10 +35,12 @@ Result<std::vector<RunResult>> all_runs(const Asked& asked, const CoordinatorLin
     if (!own) return own.error();
     open = std::move(*own);
   }
-  auto runs = open.empty()
-                  ? list_runs(folder_of_runs(asked), WhichRuns::All)
-                  : list_runs(folder_of(open.front().state_file), WhichRuns::All, open.front().id);
-  if (runs) runs->insert(runs->end(), open.begin(), open.end());
+  const std::string folder =
+      open.empty() ? folder_of_runs(asked) : folder_of(open.front().state_file);
+  auto runs = list_runs(folder, WhichRuns::All, open.empty() ? "" : open.front().id);
+  if (!runs) return runs;
+  add_standings(folder, *runs);
+  runs->insert(runs->end(), open.begin(), open.end());
   return runs;
 }
 

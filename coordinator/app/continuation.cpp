@@ -44,10 +44,11 @@ Error anew(std::string why) {
 }
 
 /// Fails with the reason for a new model.
-Result<RunOrigin> origin_after(const RunResult& last, const Job& job, const EarlierRuns& earlier,
-                               const RunFolders& folders) {
+Result<RunOrigin> origin_after(const std::optional<RunResult>& start, const Job& job,
+                               const EarlierRuns& earlier, const RunFolders& folders) {
   if (const char* obstacle = obstacle_in(job)) return anew(obstacle);
-  if (earlier.failing.contains(job.name)) return anew("the last run was not good");
+  if (!start) return anew("the last run was not good");
+  const RunResult& last = *start;
   const std::uint64_t number = folders.number_of(last);
   const auto request = folders.request(number);
   const auto last_job = request ? sent_job(folders.folder(number), *request) : request.error();
@@ -80,14 +81,13 @@ Result<RunOrigin> origin_after(const RunResult& last, const Job& job, const Earl
 EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& models) {
   const DeploymentRecord& record = models.deployments().record();
   EarlierRuns earlier{record.revocations};
-  for (const SavedOffer& offer : record.offers)
-    if (const auto run = std::ranges::find(runs, offer.offer.run_name, &RunResult::id);
-        run != runs.end() && offer.boards.empty())
-      earlier.offered[run->job] = *run;
-  for (const RunResult& run : runs) {
-    if (run.state == RunStatus::Done) earlier.failing.insert(run.job);
-    const JobRecord* job = models.deployments().job(run.job);
-    if (run.good && (job == nullptr || !job->is_declined(run.id))) earlier.failing.erase(run.job);
+  for (const auto& [name, job] : record.jobs) {
+    const auto has_model = [](const JudgedRun& one) { return one.standing != Standing::Failed; };
+    const auto last = std::ranges::find_if(job.runs.rbegin(), job.runs.rend(), has_model);
+    const auto run = std::ranges::find(runs, std::to_string(job.deployed), &RunResult::id);
+    if (last == job.runs.rend() || run == runs.end()) continue;
+    const bool may_continue = is_good(last->standing) && is_good(job.standing_of(job.deployed));
+    earlier.starts[name] = may_continue ? std::optional(*run) : std::nullopt;
   }
   return earlier;
 }
@@ -111,8 +111,8 @@ Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,
   // An external model needs model.start for its first run.
   if (!job->start.empty() && external_parameters(job->model) == 0) return {};
   RunOrigin origin{earlier.revocations};
-  if (const auto last = earlier.offered.find(job->name);
-      last != earlier.offered.end() && !request.fresh) {
+  if (const auto last = earlier.starts.find(job->name);
+      last != earlier.starts.end() && !request.fresh) {
     const auto found = origin_after(last->second, *job, earlier, folders);
     if (found) origin = *found;
     if (!found) log_info("the run trains a new model: {}", found.error().message);

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -19,8 +20,9 @@ class ModelServer;
 /// What the event loop knows about the earlier runs, as a copy for the worker.
 struct EarlierRuns {
   std::uint64_t revocations = 0;
-  std::map<std::string, RunResult> offered = {};  ///< to all boards, by job
-  std::set<std::string> failing = {};             ///< jobs whose last finished run was not good
+  /// The run that each job has last offered to all; none in place of it if the job's last model was
+  /// not good.
+  std::map<std::string, std::optional<RunResult>> starts = {};
 };
 EarlierRuns earlier_runs(std::span<const RunResult> runs, const ModelServer& models);
 

@@ -52,11 +52,14 @@ class SingleRun final : public RunSource {
     over_ = true;
     if (!service_.models().boards_fetch(steady_now())) return {};
     auto saved = read_saved_run(state_path(run_.config, run_.job));
-    if (saved && !is_good_run(saved->status)) return {};
-    auto offer = saved ? offer_of(*saved) : saved.error();
-    const Status offered = offer ? service_.models().offer(*std::move(offer)) : offer.error();
-    if (!offered) log_warning("cannot offer the model to the boards: {}", offered.error().message);
-    if (offered) loop_.view().set_last_run(*std::move(saved));
+    if (saved && !saved->status.judged.good) return {};
+    auto model = saved ? offer_of(*saved) : saved.error();
+    if (!model) {
+      log_warning("cannot offer the model to the boards: {}", model.error().message);
+      return {};
+    }
+    service_.models().offer(std::move(model->offer));
+    loop_.view().set_last_run(*std::move(saved));
     return {};
   }
 

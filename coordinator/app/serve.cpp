@@ -56,7 +56,7 @@ class Server final : public RunSource {
   void save_failure(const SaveFailure& failure) override;
   void release() override { run_.reset(); }
   Status offer(std::uint64_t number) override {
-    return offer_if_good(folders_, number, service_.models());
+    return judge_run(folders_, number, service_.models());
   }
   void save_unfinished(const std::vector<std::uint64_t>& numbers) override;
   void closed(const RunClosed& action) override;
@@ -121,7 +121,6 @@ void Server::show_unreadable(const Error& error) {
 
 bool Server::idle() {
   reserved_.reset();
-  runs_.follow_reviews();
   if (steady_now() < next_look_) return true;
   next_look_ = steady_now() + kLookForDeletedEvery;
   runs_.forget_deleted_runs();
@@ -203,6 +202,11 @@ void Server::opened(const OpenRun& action, std::uint64_t number) {
   loop_.view().set_problem("");
   runs_.list(entry_of(*run_));
   if (action.ordered) {
+    // A run that is resumed has no standing until it ends again, unless its model is on offer.
+    const Standing before =
+        service_.models().deployments().history(run_->job.name).standing_of(number);
+    if (before != Standing::None && !was_offered(before))
+      service_.models().note(run_->job.name, RunDeleted{number});
     service_.models().note_start(run_->job.name, ordered_age_s_);
     service_.operators().answer_waiting(number_answer(number));
   }
@@ -352,16 +356,13 @@ std::optional<std::string> Server::carry_out(const DeployRun& order) {
     return refusal(run_name(order.number) + " is in progress; wait for it to end, or stop it");
   const auto reserved = runs_.reserve(order.number);
   const Status offered = deploy(folders_, order, service_.models());
-  if (!offered) return order_failed(offered.error());
-  const RunResult* listed = runs_.find(order.number);
-  if (listed != nullptr && !listed->withheld.empty()) runs_.refresh(order.number);
-  return order_done();
+  return offered ? order_done() : order_failed(offered.error());
 }
 
 std::optional<std::string> Server::carry_out(const ForgetBoard& order) {
   const auto& task = loop_.life().task();
   const bool affects_run = task && (order.job.empty() || order.job == task->job);
-  auto forgotten = service_.models().forget(order.name, order.job);
+  auto forgotten = service_.models().forget(order);
   // A new board belongs to no job yet, but the open run may wait for it.
   const bool is_in_run = affects_run && loop_.life().has_member(order.name);
   if (!forgotten && forgotten.error().kind == ErrorKind::Missing && is_in_run)

@@ -8,12 +8,13 @@
 
 #include "coordinator/app/continuation.hpp"
 #include "coordinator/daemon/calendar.hpp"
-#include "coordinator/deployment/withholding.hpp"
 #include "coordinator/round/admission/data_comparison.hpp"
+#include "coordinator/runs/run_history.hpp"
 #include "coordinator/runs/run_offer.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 #include "core/export/model_files.hpp"
+#include "core/platform/clock.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/plain_file.hpp"
@@ -37,19 +38,11 @@ FinishedRun finished_run(const Job& job, std::uint64_t number, std::int64_t time
 }
 
 /// The first loss is the scale of the others. That of a continued run is too low for this.
-TrainingLosses losses_of(const StatusAnswer& status, const Job& job, const JobRecord* known) {
+TrainingLosses losses_of(const StatusAnswer& status, const Job& job, const JobHistory& known) {
   TrainingLosses losses{std::string(loss_kind_name(job.model.loss)),
                         status.quality.start_train_loss, status.quality.end_train_loss};
-  if (!status.continued.empty() && known != nullptr) losses.first = known->losses.first;
+  if (!status.continued.empty()) losses.first = known.reference.losses.first;
   return losses;
-}
-
-/// Spoiled data may raise the first loss of a run, and the margins with it.
-void lower_first_loss(const TrainingLosses& own, const JobRecord* known, ModelOffer& offer) {
-  if (!offer.first_loss) return;
-  const double first = own.first.value_or(*offer.first_loss);
-  offer.first_loss =
-      known != nullptr ? std::min(first, known->losses.first.value_or(first)) : first;
 }
 
 /// Leaves out boards that were revoked or renamed since. Fails like parse_job().
@@ -64,10 +57,10 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
     if (job->data.gathers_classes) gathered.push_back(one.name);
   attendance.run.alike_classes = alike_classes(gathered);
   attendance.run.loss_has_risen = run.status.model_outcome == ModelOutcome::LossHasRisen;
-  attendance.run.losses = losses_of(run.status, *job, models.deployments().job(run.status.job));
+  attendance.run.losses = losses_of(run.status, *job, models.deployments().history(run.status.job));
   attendance.run.compares_losses = run.status.quality.boards == 0 && !job->privacy.enabled() &&
                                    !takes_labels_from_periods(job->data);
-  attendance.run.is_useful = has_useful_model(run.status);
+  attendance.run.is_useful = run.status.judged.good;
   for (const AgentAnswer& agent : run.agents) {
     const bool is_in = run.participants.contains(agent.name);
     BoardFindings found = agent.findings;
@@ -75,52 +68,77 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
     // A forecast falls back on the trivial answer by itself.
     if (run.status.quality.is_of_network) found.loses_to_trivial = false;
     // In a classifier, far values may be the very fault that the board needs the model for.
-    if (found.outvoted && !has_accuracy(job->model.loss))
-      attendance.held_back.push_back(agent.name);
-    if (is_in && run.status.round > 0 && found.attendance.absence != Absence::Off)
-      attendance.joined.insert(agent.name);
+    if (found.outvoted && !has_accuracy(job->model.loss)) attendance.odd_boards.insert(agent.name);
+    if (is_in && run.status.round > 0) attendance.joined.insert(agent.name);
     attendance.boards[agent.name] = std::move(found);
   }
   return attendance;
+}
+
+/// Reads a run's figures into its job's history.
+void read_figures(const RunFolders& folders, const std::string& job, std::uint64_t number,
+                  bool is_first_reference, ModelServer& models) {
+  const auto saved = folders.read(number);
+  auto run = saved ? attendance_in(*saved, number, folders, models) : saved.error();
+  if (!run) return log_warning("run {} cannot be read: {}", number, run.error().message);
+  // The history knows which boards were renamed since.
+  const JobHistory& known = models.deployments().history(job);
+  if (known.last.number == 0)
+    for (const auto& [board, member] : known.boards) run->boards.try_emplace(board, member.last);
+  models.note(job, RunRead{*std::move(run), is_first_reference});
+}
+
+void restore_references(const RunFolders& folders, const std::string& name, ModelServer& models) {
+  const JobHistory& job = models.deployments().history(name);
+  std::uint64_t first = job.has_trained() ? 0 : job.good_run().number;
+  for (const SavedOffer& one : models.deployments().record().offers)
+    if (!job.has_trained() && one.offer.job == name && one.boards.empty()) first = one.number();
+  if (first != 0) read_figures(folders, name, first, true, models);
+  for (const Reference& reference : {job.reference, job.other.value_or(Reference())}) {
+    if (reference.run == 0 || folders.state_file(reference.run).empty()) continue;
+    if (reference.is_unread) read_figures(folders, name, reference.run, false, models);
+    if (const std::uint64_t settings = settings_digest(folders, reference.run); settings != 0)
+      models.note(name, SettingsRead{reference.run, settings});
+  }
 }
 
 }  // namespace
 
 void note_failure(const RunFolders& folders, const SaveFailure& failure, const Job& job,
                   ModelServer& models) {
-  if (failure.boards.empty()) return;
+  const Standing standing = failure.awaits_faults ? Standing::NothingToLearn : Standing::Failed;
   RunAttendance run{job.name, finished_run(job, failure.number, unix_time(), folders)};
   for (const auto& [board, attendance] : failure.boards) run.boards[board] = {attendance};
-  models.add_run(run, false);
+  if (run.boards.empty())
+    models.note(job.name, RunNoted{job.name, {failure.number, run.run.time, standing}});
+  else
+    models.note(job.name, RunEnded{std::move(run), standing});
+  models.save_reports(steady_now(), true);
 }
 
-Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServer& models) {
-  // The run may have been trained further since it was withheld.
-  if (auto cleared = folders.save_withheld(number, ""); !cleared) return cleared;
+Status judge_run(const RunFolders& folders, std::uint64_t number, ModelServer& models) {
   const auto run = folders.read(number);
   const auto attendance = run ? attendance_in(*run, number, folders, models) : run.error();
   if (!attendance) return attendance.error();
-  models.add_run(*attendance, false);
-  if (!is_good_run(run->status)) {
+  if (!run->status.judged.good) {
     log_info(
         "the model of run {} is not offered to the boards, because the run did not finish with a "
         "useful model; the boards keep their current models",
         number);
+    models.note(attendance->job, RunEnded{*attendance, run->status.judged.standing});
+    models.save_reports(steady_now(), true);
     return {};
   }
-  if (const Deployments& known = models.deployments(); known.job(run->status.job) != nullptr)
-    if (const std::string why = withholding_of(known, run->status.job).text(); !why.empty()) {
-      log_warning("the model of run {} is withheld: {}; `signet status` has the remedy", number,
-                  why);
-      return folders.save_withheld(number, why);
-    }
-  auto offer = offer_of(*run, folders.offered_file(number));
-  if (!offer) return offer.error();
-  offer->automatic = true;
-  lower_first_loss(attendance->run.losses, models.deployments().job(run->status.job), offer->offer);
-  offer->odd_boards = attendance->held_back;
-  log_info("offering the model of run {} to all boards", number);
-  return models.offer(*std::move(offer), *attendance);
+  auto model = offer_of(*run, folders.offered_file(number));
+  if (!model) return model.error();
+  if (auto ended = models.end_run(*attendance, *std::move(model)); !ended) return ended;
+  const JudgedRun& judged = *models.deployments().history(attendance->job).find(number);
+  if (judged.standing == Standing::Withheld)
+    log_warning("the model of run {} is withheld: {}; `signet status` has the remedy", number,
+                judged.withheld.text());
+  else
+    log_info("offering the model of run {} to all boards", number);
+  return {};
 }
 
 Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models) {
@@ -134,65 +152,39 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
       order.new_normal && job && job->data.series.derive != Derive::Running)
     return Error{ErrorKind::Mismatch,
                  "--new-normal is for jobs that find anomalies in tables; use --force"};
-  const JobRecord* job = models.deployments().job(run->status.job);
-  if (job != nullptr && job->is_declined(run->status.id) && !order.force && !order.new_normal)
-    return Error{ErrorKind::Denied, "the boards have declined the model of run " + run->status.id +
-                                        "; to use it anyway, add --force"};
-  auto offer = offer_of(*run, folders.offered_file(order.number));
-  if (!offer) return offer.error();
-  offer->boards = order.boards;
-  offer->offer.forced = order.force || order.new_normal;
-  offer->offer.new_normal = order.new_normal;
+  auto model = offer_of(*run, folders.offered_file(order.number));
+  const auto attendance =
+      model ? attendance_in(*run, order.number, folders, models) : model.error();
+  if (!attendance) return attendance.error();
+  if (auto deployed = models.deploy(order, *attendance, *std::move(model)); !deployed)
+    return deployed;
   log_info("offering the model of run {} to {}{}", order.number,
            order.boards.empty() ? "all boards" : names_text(order.boards),
-           offer->offer.forced ? ", without a comparison with the model in use" : "");
-  // A trial on some boards accepts no loss for the others.
-  if (!order.boards.empty()) return models.offer(*std::move(offer));
-  // Going back to an earlier model does not bring back boards that the job has let go.
-  const bool goes_back =
-      job != nullptr && job->good_run >= order.number && run->status.withheld.empty();
-  const auto attendance = attendance_in(*run, order.number, folders, models);
-  const Status offered =
-      attendance ? models.offer(*std::move(offer), *attendance, goes_back) : attendance.error();
-  return offered ? folders.save_withheld(order.number, "") : offered;
+           order.is_forced() ? ", without a comparison with the model in use" : "");
+  return {};
 }
 
-void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, ModelServer& models) {
+void restore_histories(std::span<const RunResult> runs, const RunFolders& folders,
+                       ModelServer& models) {
   const Deployments& deployments = models.deployments();
-  std::map<std::string, std::uint64_t> good, last;
-  for (const RunResult& run : runs) {
-    const JobRecord* job = deployments.job(run.job);
-    const std::uint64_t number = folders.number_of(run);
-    if (number == 0 || (job != nullptr && job->last.number != 0)) continue;
-    const auto is_of_run = [&run](const SavedOffer& one) {
-      return one.offer.run == parse_run_id(run.run);
+  const auto unfinished = folders.unfinished();
+  std::vector<RunNoted> events = unrecorded_runs(runs, folders, deployments);
+  // Such a run is judged when it is opened again.
+  std::erase_if(events, [&unfinished](const RunNoted& one) {
+    return unfinished && std::ranges::count(*unfinished, one.run.number) > 0;
+  });
+  for (const RunNoted& event : events) models.note(event.job, event);
+  for (const auto& [name, job] : deployments.record().jobs) {
+    const bool lacks_last = job.last.number == 0;
+    restore_references(folders, name, models);
+    const auto has_rounds = [&runs](const JudgedRun& one) {
+      const auto listed = std::ranges::find(runs, std::to_string(one.number), &RunResult::id);
+      return listed != runs.end() && listed->round > 0;
     };
-    if (job != nullptr ? job->good_run == number
-                       : run.good || std::ranges::any_of(deployments.record().offers, is_of_run))
-      good[run.job] = number;
-    if (run.round > 0 && (run.state == RunStatus::Done || run.state == RunStatus::Failed))
-      last[run.job] = number;
+    const auto last = std::ranges::find_if(job.runs.rbegin(), job.runs.rend(), has_rounds);
+    if (lacks_last && last != job.runs.rend() && last->number > job.last.number)
+      read_figures(folders, name, last->number, false, models);
   }
-  const auto recorded = deployments.record().jobs;
-  const auto add = [&](const std::string& name, std::uint64_t number, bool is_good) {
-    const auto saved = folders.read(number);
-    auto run = saved ? attendance_in(*saved, number, folders, models) : saved.error();
-    if (!run) return log_warning("run {} cannot be read: {}", number, run.error().message);
-    // The record knows which boards were forgotten or renamed since.
-    if (const auto job = recorded.find(name); job != recorded.end()) {
-      run->joined.clear();
-      if (is_good) run->run.classes = job->second.classes;
-      for (const auto& [board, known] : job->second.boards)
-        run->boards.try_emplace(board, known.last);
-    }
-    models.add_run(*run, is_good);
-  };
-  for (const auto& [name, job] : recorded)
-    if (const std::uint64_t settings = settings_digest(folders, job.good_run); settings != 0)
-      models.set_settings(name, settings);
-  for (const auto& [name, number] : good) add(name, number, true);
-  for (const auto& [name, number] : last)
-    if (number > good[name]) add(name, number, false);
 }
 
 void delete_exported(const std::string& path, const std::string& run) {

@@ -11,18 +11,19 @@
 
 namespace signet {
 
-/// Offers the model of a finished run to all boards if is_good_run(), and logs it.
-Status offer_if_good(const RunFolders& folders, std::uint64_t number, ModelServer& models);
+/// Adds a finished run to its job's history, which may offer its model to all boards, and logs it.
+Status judge_run(const RunFolders& folders, std::uint64_t number, ModelServer& models);
 
-/// Records why the boards could not take part in a run that has failed without a state file.
+/// The same for a run that has ended without a state file, with why its boards could not take part.
 void note_failure(const RunFolders& folders, const SaveFailure& failure, const Job& job,
                   ModelServer& models);
 
-/// Fails with Missing if there is no such run, model or board.
+/// Fails with Missing if there is no such run, model or board, or like apply().
 Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& models);
 
-/// Fills the records of jobs from their last runs, where earlier releases kept less or none.
-void restore_jobs(std::span<const RunResult> runs, const RunFolders& folders, ModelServer& models);
+/// Completes the histories from the runs' folders, where earlier releases kept less or nothing.
+void restore_histories(std::span<const RunResult> runs, const RunFolders& folders,
+                       ModelServer& models);
 
 /// Deletes the models of `run` that were kept with a date beside the `export` path.
 void delete_exported(const std::string& path, const std::string& run);

@@ -13,8 +13,33 @@ namespace signet {
 ServedRuns::ServedRuns(Service& service, EventLoop& loop, const RunFolders& folders,
                        std::vector<RunResult> runs)
     : service_(service), loop_(loop), folders_(folders), runs_(std::move(runs)) {
+  restore_histories(runs_, folders_, service_.models());
+  note_deletions();
   service_.set_runs(runs_);
-  restore_jobs(runs_, folders_, service_.models());
+  service_.models().watch_standings([this] {
+    if (copy_standings()) service_.set_runs(runs_);
+  });
+}
+
+bool ServedRuns::copy_standings() {
+  bool has_changed = false;
+  for (RunResult& run : runs_) {
+    const std::uint64_t number = run_number(run.id);
+    if (number == 0) continue;
+    const JobHistory& job = service_.models().deployments().history(run.job);
+    StandingAnswer judged = standing_in(job, number, run.state);
+    has_changed = has_changed || judged != run.judged;
+    run.judged = std::move(judged);
+  }
+  return has_changed;
+}
+
+void ServedRuns::note_deletions() {
+  std::set<std::uint64_t> listed;
+  for (const RunResult& run : runs_) listed.insert(run_number(run.id));
+  for (const auto& [name, job] : service_.models().deployments().record().jobs)
+    for (const JudgedRun& run : std::vector(job.runs))
+      if (!listed.contains(run.number)) service_.models().note(name, RunDeleted{run.number});
 }
 
 const RunResult* ServedRuns::find(std::uint64_t number) const {
@@ -31,6 +56,7 @@ std::unique_ptr<RunArchive::Reservation> ServedRuns::reserve(std::uint64_t numbe
 void ServedRuns::list(RunResult run) {
   const auto listed = std::ranges::find(runs_, run.id, &RunResult::id);
   (listed == runs_.end() ? runs_.emplace_back() : *listed) = std::move(run);
+  copy_standings();
   service_.set_runs(runs_);
 }
 
@@ -90,23 +116,9 @@ void ServedRuns::forget_deleted_runs() {
                : !exists(run.state_file);
   };
   if (std::erase_if(runs_, is_gone) == 0) return;
+  note_deletions();
   service_.set_runs(runs_);
   if (loop_.view().last_run() && is_gone(loop_.view().last_run()->result)) show_last_run();
-}
-
-void ServedRuns::follow_reviews() {
-  std::set<std::string> declined;
-  for (const auto& [name, job] : service_.models().deployments().record().jobs)
-    declined.insert(job.declined_runs.begin(), job.declined_runs.end());
-  bool has_changed = false;
-  for (RunResult& run : runs_) {
-    const bool is_declined = declined.contains(run.id);
-    if (!(is_declined ? run.good : run.is_declined)) continue;
-    run.good = !is_declined;
-    run.is_declined = is_declined;
-    has_changed = true;
-  }
-  if (has_changed) service_.set_runs(runs_);
 }
 
 void ServedRuns::delete_old_runs() {

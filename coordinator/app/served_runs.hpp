@@ -14,6 +14,9 @@ class ServedRuns {
  public:
   ServedRuns(Service& service, EventLoop& loop, const RunFolders& folders,
              std::vector<RunResult> runs);
+  ~ServedRuns() { service_.models().watch_standings({}); }
+  ServedRuns(const ServedRuns&) = delete;
+  ServedRuns& operator=(const ServedRuns&) = delete;
 
   /// Null if the run is not listed.
   const RunResult* find(std::uint64_t number) const;
@@ -25,14 +28,16 @@ class ServedRuns {
   void refresh(std::uint64_t number);
   void show_last_run();
   void forget_deleted_runs();
-  /// Lists the runs that the boards have declined as not good.
-  void follow_reviews();
   /// Applies keep_runs.
   void delete_old_runs();
   /// Keeps the page from reading the run's state file, and thus from locking it.
   std::unique_ptr<RunArchive::Reservation> reserve(std::uint64_t number) const;
 
  private:
+  /// Returns true if one has changed.
+  bool copy_standings();
+  void note_deletions();
+
   Service& service_;
   EventLoop& loop_;
   const RunFolders& folders_;

@@ -160,7 +160,6 @@ Result<std::unique_ptr<Training>> Service::open_training(Run& run) {
   if (saved->ending && !exists(saved->ending->model)) saved->ending->model.clear();
   const RunId id = run.machine->status(steady_now()).run;
   models_->open_run(id);
-  const JobRecord* earlier = models_->deployments().job(run.job.name);
   Training::Parts parts{*transport_,
                         connections_,
                         operators_->fleet(),
@@ -177,7 +176,7 @@ Result<std::unique_ptr<Training>> Service::open_training(Run& run) {
                         disk_writes_,
                         std::move(run.evaluator),
                         id_of_run(state_path(run.config, run.job)),
-                        earlier != nullptr ? earlier->classes : KnownClasses()};
+                        models_->deployments().history(run.job.name).reference.classes};
   return std::make_unique<Training>(run.job, std::move(parts), *std::move(saved));
 }
 

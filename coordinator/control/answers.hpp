@@ -50,9 +50,9 @@ struct JobProblem {
 /// The other lists repeat some of them, and have at most kAwaitedNamesMax names.
 struct JobHealth {
   std::string name;
-  bool healthy = true;        ///< no problem needs action
-  std::string text = {};      ///< all of this in one line
-  std::string good_run = {};  ///< the last run whose model was offered or deployed; "": none
+  bool healthy = true;                         ///< no problem needs action
+  std::string text = {};                       ///< all of this in one line
+  std::string good_run = {};                   ///< see JobHistory::good_run(); "": none
   std::optional<std::int64_t> good_time = {};  ///< its end, in seconds since 1970
   std::uint64_t boards = 0;
   std::vector<std::string> missing = {};  ///< not connected
@@ -73,6 +73,18 @@ struct BoardTraffic {
 
   bool known() const { return up && down; }
   std::uint64_t total() const { return up.value_or(0) + down.value_or(0); }
+};
+
+/// The standing of a run, as all views show it.
+struct StandingAnswer {
+  Standing standing = {};
+  std::string withheld = {};                  ///< why its model was withheld; otherwise ""
+  std::string losses = {};                    ///< losses_text(), unless it was offered
+  std::vector<std::string> declined_by = {};  ///< the first kAwaitedNamesMax, if it was declined
+  bool good = false;                          ///< is_good()
+  bool is_declined = false;
+
+  bool operator==(const StandingAnswer&) const = default;
 };
 
 /// State of the run.
@@ -134,8 +146,8 @@ struct StatusAnswer {
   std::vector<std::string> slow_boards;
   std::vector<JobHealth> jobs;              ///< of `serve`, sorted by name
   std::vector<std::string> unknown_boards;  ///< see UnknownBoards::list()
-  std::string withheld;                     ///< why its model was not offered; usually ""
-  std::string continued;                    ///< the run whose model it trains further; "": none
+  StandingAnswer judged;
+  std::string continued;  ///< the run whose model it trains further; "": none
   ModelOutcome model_outcome = {};
   std::string offered_model;              ///< the file that boards get: `model` or `best_model`
   std::vector<std::string> retired_jobs;  ///< which `jobs` leaves out

@@ -5,6 +5,7 @@
 
 #include "coordinator/control/alarm_words.hpp"
 #include "coordinator/control/model_answers.hpp"
+#include "coordinator/deployment/plan.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "core/base/text.hpp"
 
@@ -19,10 +20,9 @@ constexpr std::chrono::seconds kSevenNights = std::chrono::hours(6 * 24 - 1);
 /// Gathers the boards of each problem.
 class Search {
  public:
-  Search(const HealthFacts& facts, const std::string& name, const JobRecord& job,
-         bool last_run_is_bad)
-      : facts_(facts), name_(name), job_(job), last_run_is_bad_(last_run_is_bad) {
-    for (const auto& [board, member] : job.boards) look_at_member(board, member);
+  Search(const HealthFacts& facts, const std::string& name)
+      : facts_(facts), name_(name), job_(facts.deployments.history(name)) {
+    for (const auto& [board, member] : job_.boards) look_at_member(board, member);
     for (const auto& [board, record] : facts.deployments.record().boards)
       if (const Connection* connection = connection_of(board))
         look_at_model(board, record, *connection);
@@ -61,15 +61,21 @@ class Search {
     if (needs_action) affected.urgent.push_back(board);
   }
 
+  /// A run in review is about to become the reference.
+  bool is_in_model(const std::string& board) const {
+    const bool is_in_review = job_.other && job_.standing_of(job_.deployed) == Standing::InReview;
+    return (is_in_review ? *job_.other : job_.reference).part_of(board).in_model;
+  }
+
   void look_at_member(const std::string& board, const JobBoard& member) {
-    if (job_.good_run != 0 && job_.last.needs_all && !member.in_model)
+    if (job_.reference.run != 0 && job_.last.needs_all && !is_in_model(board))
       add(Problem::NotInModel, board, "", false);
     const Connection* connection = connection_of(board);
     if (is_reconnecting(board, member)) return add(Problem::Reconnecting, board, "", false);
     if (connection == nullptr) return add(Problem::Absent, board);
     if (!member.last.attendance.took_part()) look_at_absence(board, member);
     const bool was_odd = member.last.odd && member.last.attendance.took_part();
-    if (was_odd || facts_.deployments.held_back(name_, board) != nullptr)
+    if (was_odd || plan_of(facts_.deployments, name_, board).held != nullptr)
       add(Problem::OddData, board);
     if (member.last.slow_rows > 0) add(Problem::SlowRows, board);
     if (connection->returns.is_shared(facts_.now)) add(Problem::SharedKey, board);
@@ -78,7 +84,9 @@ class Search {
   void look_at_absence(const std::string& board, const JobBoard& member) {
     const auto& [absence, detail, hindrance] = member.last.attendance;
     const bool lasts = job_.last.time - member.absent_since >= kSevenNights.count();
-    const bool matters = lasts || last_run_is_bad_;
+    // A pause or a slow board that the job usually tolerates may be why a run was not offered.
+    const JudgedRun* bad = job_.bad_run();
+    const bool matters = lasts || (bad != nullptr && !was_offered(bad->standing));
     add(Problem::NotInLastRun, board, "", false);
     if (absence == Absence::Off && lasts) add(Problem::MissesRuns, board);
     if (absence == Absence::Paused) add(Problem::Paused, board, detail, matters);
@@ -108,7 +116,8 @@ class Search {
     if (is_member && reported != record.models.end()) look_at_data(board, *reported);
     const std::vector<ModelAnswer> models = answer_models(facts_.deployments, board).models;
     const auto model = std::ranges::find(models, name_, &ModelAnswer::job);
-    if (model == models.end() && is_member && job_.good_run != 0 && connection.report_digest != 0)
+    if (model == models.end() && is_member && job_.reference.run != 0 &&
+        connection.report_digest != 0)
       add(Problem::NoModel, board);
     if (model == models.end() || (!is_member && model->run.empty())) return;
     if (model->check == OfferCheck::DataNotFinite) add_data_of_trainer(board, model->reason);
@@ -121,7 +130,7 @@ class Search {
   }
 
   bool is_old_offer(const std::string& board) const {
-    const ModelOffer& offer = facts_.deployments.newest_for(board).at(name_)->offer;
+    const ModelOffer& offer = plan_of(facts_.deployments, name_, board).offer->offer;
     return facts_.time - offer.made_s() >= kArrivalMax.count();
   }
 
@@ -160,17 +169,15 @@ class Search {
 
   const HealthFacts& facts_;
   const std::string& name_;
-  const JobRecord& job_;
-  bool last_run_is_bad_;
+  const JobHistory& job_;
   std::map<Problem, Affected> found_;
   std::uint32_t stale_days_ = 0;  // of the log that stopped last
 };
 
 }  // namespace board_problems_detail
 
-std::map<Problem, Affected> board_problems(const HealthFacts& facts, const std::string& name,
-                                           const JobRecord& job, bool last_run_is_bad) {
-  return board_problems_detail::Search(facts, name, job, last_run_is_bad).problems();
+std::map<Problem, Affected> board_problems(const HealthFacts& facts, const std::string& name) {
+  return board_problems_detail::Search(facts, name).problems();
 }
 
 }  // namespace signet

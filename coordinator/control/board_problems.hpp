@@ -17,9 +17,7 @@ struct Affected {
   bool is_of_trainers = false;           ///< their trainers have data that are not finite
 };
 
-/// The problems of a job's boards, and of other boards that use its models. `last_run_is_bad`: a
-/// pause or a slow board that the job usually tolerates may then be the cause.
-std::map<Problem, Affected> board_problems(const HealthFacts& facts, const std::string& name,
-                                           const JobRecord& job, bool last_run_is_bad);
+/// The problems of a job's boards, and of other boards that use its models.
+std::map<Problem, Affected> board_problems(const HealthFacts& facts, const std::string& name);
 
 }  // namespace signet

@@ -36,6 +36,16 @@ void each_traffic_field(Counts& traffic, Visit&& visit) {
 }
 
 template <typename Answer, typename Visit>
+void each_standing_field(Answer& a, Visit&& visit) {
+  visit.later("standing", a.standing);
+  visit.later("withheld", a.withheld);
+  visit.later("losses", a.losses);
+  visit.later("declined_by", a.declined_by);
+  visit.later("good", a.good);
+  visit.later("is_declined", a.is_declined);
+}
+
+template <typename Answer, typename Visit>
 void each_status_field(Answer& a, Visit&& visit) {
   visit("job", a.job);
   visit("run", a.run);
@@ -96,7 +106,7 @@ void each_status_field(Answer& a, Visit&& visit) {
   visit.later("slow_boards", a.slow_boards);
   visit.later("jobs", a.jobs);
   visit.later("unknown_boards", a.unknown_boards);
-  visit.later("withheld", a.withheld);
+  each_standing_field(a.judged, visit);
   visit.later("continued", a.continued);
   visit.later("model_outcome", a.model_outcome);
   visit.later("offered_model", a.offered_model);

@@ -5,6 +5,7 @@
 #include <concepts>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -93,6 +94,12 @@ bool from_json_value(const Json& json, std::vector<T>& values) {
   for (const Json& one : json)
     if (!from_json_value(one, values.emplace_back())) return false;
   return true;
+}
+inline bool from_json_value(const Json& json, std::set<std::string>& names) {
+  std::vector<std::string> list;
+  const bool is_list = from_json_value(json, list);
+  names = {list.begin(), list.end()};
+  return is_list;
 }
 template <typename T>
 bool from_json_value(const Json& json, std::map<std::string, T>& values) {

@@ -7,6 +7,8 @@
 
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/protocol.hpp"
+#include "coordinator/control/remedies.hpp"
+#include "coordinator/deployment/plan.hpp"
 #include "coordinator/deployment/task_label.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/margins.hpp"
@@ -38,6 +40,7 @@ void each_model_field(Model& m, Visit&& visit) {
   visit.later("alarms_unknown", m.alarms_unknown);
   visit.later("is_of_faults", m.is_of_faults);
   visit.later("check", m.check);
+  visit.later("command", m.command);
 }
 
 template <typename Board, typename Visit>
@@ -46,6 +49,7 @@ void each_board_field(Board& b, Visit&& visit) {
   visit("software", b.software);
   visit("heard", b.heard);
   visit("connected", b.connected);
+  visit.later("retired_jobs", b.retired_jobs);
 }
 
 Json list_of(std::span<const BoardModelsAnswer> boards) {
@@ -74,10 +78,12 @@ bool read_board(const Json& json, BoardModelsAnswer& board) {
 }
 
 /// Until the board has measured its model again, the result in the model's own run counts.
-bool loses_to_trivial(const BoardModel& model, const JobRecord* job, const std::string& board) {
-  return model.loses_to_trivial.value_or(
-      job != nullptr && model.run_name == std::to_string(job->good_run) &&
-      job->boards.contains(board) && job->boards.at(board).loses_with_good_model);
+bool loses_to_trivial(const BoardModel& model, const JobHistory& job, const std::string& board) {
+  const auto loses_in = [&](const Reference& run) {
+    return run.run == run_number(model.run_name) && run.part_of(board).loses_to_trivial;
+  };
+  return model.loses_to_trivial.value_or(loses_in(job.reference) ||
+                                         (job.other && loses_in(*job.other)));
 }
 
 ModelAnswer in_use(const BoardModel& model) {
@@ -112,6 +118,19 @@ void set_unanswered(ModelSupport support, ModelAnswer& answer) {
   }
 }
 
+void set_offer(const Deployments& deployments, const BoardPlan& plan, const std::string& board,
+               const BoardRecord& known, ModelAnswer& answer) {
+  answer.offered = plan.offer->offer.run_name;
+  answer.is_rollback = plan.why == BoardPlan::Why::Chosen;
+  const BoardModel* model = deployments.model_of(answer.job, board);
+  const bool answered = model != nullptr && model->offer == plan.offer->offer.id;
+  answered ? set_outcome(*model, answer) : set_unanswered(known.support, answer);
+  if (const auto count = known.declines.find(answer.job); count != known.declines.end())
+    answer.declines = count->second;
+  if (answered && model->unfit && !deployments.history(answer.job).boards.contains(board))
+    answer.state = ModelState::OtherData;
+}
+
 void set_held_back(const SavedOffer& offer, ModelAnswer& answer) {
   answer.state = ModelState::HeldBack;
   answer.offered = offer.offer.run_name;
@@ -119,10 +138,9 @@ void set_held_back(const SavedOffer& offer, ModelAnswer& answer) {
 }
 
 /// A board without a model has no alarms, but one with a privacy budget hides whether it has one.
-bool has_unknown_alarms(const ModelAnswer& model, const JobRecord* job) {
+bool has_unknown_alarms(const ModelAnswer& model, const JobHistory& job) {
   const bool may_have_model = !model.run.empty() || model.state == ModelState::Private;
-  return job != nullptr && takes_labels_from_periods(job->classes.label) && may_have_model &&
-         !model.alarms;
+  return takes_labels_from_periods(job.reference.classes.label) && may_have_model && !model.alarms;
 }
 
 }  // namespace model_answers_detail
@@ -138,28 +156,29 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
   for (const BoardModel& model : known.models) {
     if (model.run != RunId{}) {
       jobs[model.job] = in_use(model);
-      jobs[model.job].loses_to_trivial = loses_to_trivial(model, deployments.job(model.job), board);
+      jobs[model.job].loses_to_trivial =
+          loses_to_trivial(model, deployments.history(model.job), board);
     }
     if (model.outcome == OfferOutcome::Private) jobs[model.job] = {model.job, ModelState::Private};
   }
-  for (const auto& [job, newest] : deployments.newest_for(board)) {
-    ModelAnswer& one = jobs.try_emplace(job, ModelAnswer{job}).first->second;
-    one.offered = newest->offer.run_name;
-    one.is_rollback = deployments.is_rollback(*newest);
-    const auto model = std::ranges::find(known.models, job, &BoardModel::job);
-    const bool answered = model != known.models.end() && model->offer == newest->offer.id;
-    answered ? set_outcome(*model, one) : set_unanswered(known.support, one);
-    if (const auto count = known.declines.find(job); count != known.declines.end())
-      one.declines = count->second;
-    const JobRecord* of_job = deployments.job(job);
-    if (answered && model->unfit && (of_job == nullptr || !of_job->boards.contains(board)))
-      one.state = ModelState::OtherData;
-  }
+  for (const SavedOffer& one : deployments.record().offers)
+    if (deployments.applies(one, board))
+      jobs.try_emplace(one.offer.job, ModelAnswer{one.offer.job});
   for (auto& [job, model] : jobs) {
-    model.alarms_unknown = has_unknown_alarms(model, deployments.job(job));
-    if (const SavedOffer* offer = deployments.held_back(job, board)) set_held_back(*offer, model);
+    const BoardPlan plan = plan_of(deployments, job, board);
+    if (plan.offer != nullptr) set_offer(deployments, plan, board, known, model);
+    model.alarms_unknown = has_unknown_alarms(model, deployments.history(job));
+    if (plan.held != nullptr) set_held_back(*plan.held, model);
+    if (model.left_out_percent == 0) continue;
+    if (const auto remedy =
+            order_for(deployments, job, Wanted::Sound, {.boards = {board}, .new_normal = true}))
+      model.command = command_of(remedy->order);
   }
-  std::erase_if(jobs, [&](const auto& one) { return deployments.schedule(one.first).is_retired; });
+  std::erase_if(jobs, [&](const auto& one) {
+    const bool is_retired = deployments.schedule(one.first).is_retired;
+    if (is_retired && !one.second.run.empty()) answer.retired_jobs.push_back(one.first);
+    return is_retired;
+  });
   // Such an agent may have models of jobs that are not known here.
   if (jobs.empty() && known.support != ModelSupport::Offers)
     set_unanswered(known.support, jobs[""]);

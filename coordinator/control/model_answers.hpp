@@ -36,6 +36,7 @@ struct ModelAnswer {
   bool alarms_unknown = false;  ///< the job has periods, but the board does not report its alarms
   bool is_of_faults = false;    ///< see Quality; name_runs() sets it
   OfferCheck check = {};        ///< of the newest offer
+  std::string command = {};     ///< the order that accepts the rows which it leaves out
 
   bool operator==(const ModelAnswer&) const = default;
 };
@@ -45,7 +46,8 @@ struct BoardModelsAnswer {
   std::string software = {};               ///< such as "signet 0.2.704"; "": never connected
   std::optional<std::int64_t> heard = {};  ///< its last message, in seconds since 1970
   bool connected = false;
-  std::vector<ModelAnswer> models = {};  ///< sorted by job
+  std::vector<ModelAnswer> models = {};        ///< sorted by job
+  std::vector<std::string> retired_jobs = {};  ///< whose models it still has
 
   bool operator==(const BoardModelsAnswer&) const = default;
 };
@@ -56,7 +58,8 @@ struct ModelsAnswer {
   bool more = false;  ///< request the next ones after the last name
 };
 
-/// The jobs that are offered to a board or that it has a model of. Does not set `connected`.
+/// The jobs that are offered to a board or that it has a model of, except retired ones. Does not
+/// set `connected`.
 BoardModelsAnswer answer_models(const Deployments& deployments, const std::string& board);
 /// The problems that the entry shows by itself.
 std::vector<Problem> problems_of(const ModelAnswer& model);

@@ -6,6 +6,7 @@
 
 #include "coordinator/control/alarm_words.hpp"
 #include "coordinator/control/words.hpp"
+#include "coordinator/deployment/plan.hpp"
 #include "coordinator/deployment/task_label.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "core/data/names.hpp"
@@ -37,8 +38,26 @@ std::string the_reason(const std::string& text) {
   return "The reason: " + text + ". ";
 }
 
-std::string deploy(std::uint64_t run) {
-  return "signet deploy " + std::to_string(run);
+/// A sentence on what else the order does; "" if there is nothing to say.
+std::string caveat(const Remedy& remedy) {
+  const std::string run = "run " + std::to_string(remedy.order.number);
+  if (remedy.is_declined) return " Note that the boards have declined " + run + ".";
+  return remedy.ends_rollback ? " Note that you have rolled back from " + run + "." : "";
+}
+
+/// `advice`, and then the order after the words that `lead` to it, if there is one.
+Words with_order(std::string cause, const std::string& advice, const std::string& lead,
+                 const std::optional<Remedy>& remedy) {
+  if (!remedy) return {std::move(cause), advice};
+  return {std::move(cause), advice + caveat(*remedy) + " " + lead, command_of(remedy->order)};
+}
+
+/// A sentence with the order in its middle, for a remedy that ends with another command.
+std::string inner_order(const char* before, const std::optional<Remedy>& remedy,
+                        const std::string& after) {
+  if (!remedy) return "";
+  return std::string(" ") + before + "`" + command_of(remedy->order) + "` " + after +
+         caveat(*remedy);
 }
 
 std::string lower_agents(std::size_t boards) {
@@ -73,7 +92,7 @@ Words of_unreachable(const std::vector<std::string>& boards) {
 
 Words of_missing(const Affected& affected, const std::string& name,
                  const Deployments& deployments) {
-  const JobRecord& job = *deployments.job(name);
+  const JobHistory& job = deployments.history(name);
   const std::size_t rest = job.boards.size() - affected.boards.size();
   Words check = of_unreachable(affected.boards);
   // New boards may have trained the last run without any of the job's own.
@@ -88,19 +107,19 @@ Words of_missing(const Affected& affected, const std::string& name,
 }
 
 /// A deployment accepts all losses of a run, so it is no remedy while another board is lacking.
-Words of_shrunken(std::string cause, const Affected& affected, const JobRecord& job) {
+Words of_shrunken(std::string cause, const Affected& affected, const JobHistory& job) {
   const std::string restore =
       "Put the older rows back on " + names_text(affected.boards, kBoardsNamed) + ".";
   if (!job.last.is_useful || !std::ranges::includes(affected.boards, job.lacking_boards()))
     return {std::move(cause),
             restore + " If they are gone for good, first train with the other boards."};
-  return {std::move(cause),
-          restore + " If they are gone for good, " +
-              run_giving_up(losses_text({}, lost_class_names(job))),
-          deploy(job.last.number)};
+  return with_order(
+      std::move(cause), restore,
+      "If they are gone for good, " + run_giving_up(losses_text({}, lost_class_names(job))),
+      try_order(job, {job.last.number}));
 }
 
-Words of_paused(const Affected& affected, const JobRecord& job) {
+Words of_paused(const Affected& affected, const JobHistory& job) {
   std::map<bool, std::vector<std::string>> by_heat;
   for (const std::string& board : affected.boards)
     by_heat[job.boards.at(board).last.attendance.hindrance == Hindrance::Heat].push_back(board);
@@ -125,61 +144,80 @@ Words of_odd_data(const Affected& affected, const std::string& job,
                   const Deployments& deployments) {
   std::vector<std::string> held = affected.boards;
   std::erase_if(held,
-                [&](const auto& board) { return deployments.held_back(job, board) == nullptr; });
+                [&](const auto& one) { return plan_of(deployments, job, one).held == nullptr; });
   const std::string names = names_text(affected.boards, kBoardsNamed);
-  Words words{.cause = "odd data: " + names,
-              .remedy = "Check the sensors and units of " + names + ". ",
-              .command = "signet runs " + std::to_string(deployments.job(job)->last.number)};
-  if (!held.empty()) {
-    const std::string from =
-        held == affected.boards ? "" : " from " + names_text(held, kBoardsNamed);
-    words.cause += " (new models are held back" + from + ")";
-    words.remedy += "If they are right, `signet deploy " +
-                    deployments.held_back(job, held.front())->offer.run_name + arguments(held) +
-                    "` offers the model anyway. ";
-  }
-  words.remedy += "This shows what differs";
-  return words;
+  const std::string from = held == affected.boards ? "" : " from " + names_text(held, kBoardsNamed);
+  return {"odd data: " + names + (held.empty() ? "" : " (new models are held back" + from + ")"),
+          "Check the sensors and units of " + names + "." +
+              inner_order("If they are right, ",
+                          order_for(deployments, job, Wanted::Sound, {.boards = held}),
+                          "offers the last good model anyway.") +
+              " This shows what differs",
+          "signet runs " + std::to_string(deployments.history(job).last.number)};
 }
 
-Words of_declined(const Affected& affected, const JobRecord& job) {
+/// The order that overrules these boards.
+std::optional<Remedy> overruling(const Affected& affected, const std::string& job,
+                                 const Deployments& deployments) {
+  return order_for(deployments, job, Wanted::Offered, {.boards = affected.boards, .force = true});
+}
+
+bool is_declined_now(const JobHistory& job) {
+  return job.bad_run() != nullptr && job.bad_run()->standing == Standing::Declined;
+}
+
+Words of_declined(const Affected& affected, const std::string& job,
+                  const Deployments& deployments) {
   const std::string text =
       "several models in a row were declined: " + names_text(affected.boards, kBoardsNamed);
-  if (job.is_last_offer_declined()) return {text};  // The run has the remedy.
+  if (is_declined_now(deployments.history(job))) return {text};  // The run has the remedy.
   return {text,
-          "Check the newest rows and labels in all logs, because the boards may be right. If the "
-          "data are correct, `" +
-              deploy(job.good_run) + " --force" + arguments(affected.boards) +
-              "` puts the model into use anyway. This shows the boards' reasons",
+          "Check the newest rows and labels in all logs, because the boards may be right." +
+              inner_order("If the data are correct, ", overruling(affected, job, deployments),
+                          "puts the model into use anyway.") +
+              " This shows the boards' reasons",
           "signet models"};
 }
 
-Words of_worse_night(const Affected& affected, const JobRecord& job) {
-  const std::string names = names_text(affected.boards, kBoardsNamed);
-  Words words{"a much worse night than the last good one: " + names};
-  if (job.is_last_offer_declined()) return words;  // The run has the remedy.
-  words.remedy = "Check the sensors and the newest rows of " + names +
-                 ", and correct the log. Until then, the old model stays in use. If the data are "
-                 "correct, run";
-  words.command = deploy(job.good_run) + " --force" + arguments(affected.boards);
-  return words;
+std::string repair_rows(const std::vector<std::string>& boards) {
+  return "Check the sensors and the newest rows of " +
+         (boards.empty() ? "all boards" : names_text(boards, kBoardsNamed)) +
+         ", and repair or remove the spoiled rows.";
 }
 
-/// The command must not end a rollback, so it deploys the model that the board is offered.
+Words of_worse_night(const Affected& affected, const std::string& job,
+                     const Deployments& deployments) {
+  const std::string cause =
+      "a much worse night than the last good one: " + names_text(affected.boards, kBoardsNamed);
+  if (is_declined_now(deployments.history(job))) return {cause};  // The run has the remedy.
+  return with_order(cause,
+                    repair_rows(affected.boards) + " Until then, the old model stays in use.",
+                    "If the data are correct, run", overruling(affected, job, deployments));
+}
+
 Words of_lasting_anomaly(const Affected& affected, const std::string& job,
                          const Deployments& deployments) {
-  const SavedOffer* rollback = deployments.rollback_of(job, affected.boards.front());
-  const std::string run = rollback != nullptr ? rollback->offer.run_name
-                                              : std::to_string(deployments.job(job)->good_run);
   const std::string names = names_text(affected.boards, kBoardsNamed);
-  return {"a lasting anomaly: " + names,
-          "Inspect what " + names + " measures. If its state is normal now, run",
-          "signet deploy " + run + " --new-normal" + arguments(affected.boards)};
+  return with_order(
+      "a lasting anomaly: " + names, "Inspect what " + names + " measures.",
+      "If its state is normal now, run",
+      order_for(deployments, job, Wanted::Sound, {.boards = affected.boards, .new_normal = true}));
+}
+
+Words of_no_model(const Affected& affected, const std::string& job,
+                  const Deployments& deployments) {
+  const std::string cause = "no model: " + names_text(affected.boards, kBoardsNamed);
+  const auto remedy =
+      order_for(deployments, job, Wanted::Sound, {.boards = affected.boards, .force = true});
+  if (!remedy) return {cause, "Start the job again, because its last good run was deleted."};
+  if (!caveat(*remedy).empty())
+    return with_order(cause, "No other model is left.", "Use it with", remedy);
+  return {cause, "Put the last good model into use with", command_of(remedy->order)};
 }
 
 Words of_boards(Problem kind, const Affected& affected, const std::string& name,
                 const Deployments& deployments) {
-  const JobRecord& job = *deployments.job(name);
+  const JobHistory& job = deployments.history(name);
   const std::string names = names_text(affected.boards, kBoardsNamed), on = "On " + names + ", ";
   const std::string why = the_reason(affected.detail);
   switch (kind) {
@@ -224,7 +262,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::NotInLastRun: return {"not in the last run: " + names};
     case Problem::NotInModel: return {"the model lacks " + names};
     case Problem::OddData: return of_odd_data(affected, name, deployments);
-    case Problem::WorseNight: return of_worse_night(affected, job);
+    case Problem::WorseNight: return of_worse_night(affected, name, deployments);
     case Problem::SlowRows:
       return {"slower rows are left out: " + names,
               "Add data.interval to the job, with the value of its data.row_interval."};
@@ -241,14 +279,11 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::SharedKey:
       return {"two boards use one key: " + names, "Let the copy join again, with a token from",
               "signet token"};
-    case Problem::NoModel:
-      return {"no model: " + names, "Put the last good model into use with",
-              deploy(job.accepted_run() != 0 ? job.accepted_run() : job.good_run) + " --force" +
-                  arguments(affected.boards)};
+    case Problem::NoModel: return of_no_model(affected, name, deployments);
     case Problem::NotArrived:
       return {"the model has not arrived: " + names, on + "run",
               "sudo systemctl restart signet-agent"};
-    case Problem::Declined: return of_declined(affected, job);
+    case Problem::Declined: return of_declined(affected, name, deployments);
     case Problem::Inaccurate:
       return {"worse than the trivial answer: " + names,
               "Correct wrong values or labels in the log of " +
@@ -264,60 +299,61 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
   return {to_string(kind)};
 }
 
-bool was_absent(const JobRecord& job, const std::string& board) {
+bool was_absent(const JobHistory& job, const std::string& board) {
   const auto found = job.boards.find(board);
   return found != job.boards.end() && !found->second.last.attendance.took_part();
 }
 
-bool lacked_a_board(const JobRecord& job) {
+bool lacked_a_board(const JobHistory& job) {
   return std::ranges::any_of(job.boards,
                              [&job](const auto& one) { return was_absent(job, one.first); });
 }
 
 /// True if the class may return with a board that the run lacked.
-bool may_return(const ClassRecall& lost, const JobRecord& job) {
+bool may_return(const ClassRecall& lost, const JobHistory& job) {
   if (!lost.lists_all_boards()) return lacked_a_board(job);
   return std::ranges::any_of(lost.boards,
                              [&job](const std::string& board) { return was_absent(job, board); });
 }
 
 /// True if the last run has the rows of the class, so that only its recall has fallen.
-bool is_measured(const std::string& name, const JobRecord& job) {
+bool is_measured(const std::string& name, const JobHistory& job) {
   const auto found = std::ranges::find(job.last.classes.recalls, name, &ClassRecall::name);
   return found != job.last.classes.recalls.end() && found->recall;
 }
 
-std::string remedy_for_missed_fault(const JobRecord& job) {
+std::string remedy_for_missed_fault(const JobHistory& job) {
   const std::string cause =
       "Unmarked faults on any board have this effect, because they are learned as normal. So ";
   return cause +
-         (takes_labels_from_periods(job.classes.label)
+         (takes_labels_from_periods(job.last.classes.label)
               ? "does a period with wrong times, or without an end. Check and mark them "
                 "with `sudo signet-agent label` on the boards, and start the job again."
               : "do wrong labels. Correct the labels in all logs, and start the job again.");
 }
 
-Words of_withheld(const std::string& run, const Withholding& why, const JobRecord& job,
+Words of_withheld(const std::string& run, const Withholding& why, const JobHistory& job,
                   bool boards_have_remedy) {
   constexpr double kUsualDays = 7;
   if (!why.holds()) return {run + " was withheld"};
-  const std::string cause = run + " is withheld: " + why.text(), accept = deploy(job.last.number);
-  const std::string command = run_giving_up(losses_text(job));
+  const std::string cause = run + " is withheld: " + why.text();
+  const auto accept = [&](const std::string& advice, const std::string& condition) {
+    const std::string losses = losses_text(job.lacking_boards(), lost_class_names(job));
+    return with_order(cause, advice, condition + " " + run_giving_up(losses),
+                      try_order(job, {job.last.number}));
+  };
   std::set<std::string> unmeasured;
   for (const LostClass& one : why.lost) {
     if (may_return(one.earlier, job)) continue;
     const std::vector<std::string> boards = unmeasured_boards(one.earlier, job);
     if (job.last.is_of_faults() && is_measured(one.earlier.name, job))
-      return {cause, remedy_for_missed_fault(job) + " To use this model anyway, " + command,
-              accept};
-    if (boards.empty() && takes_labels_from_periods(job.classes.label))
-      return {cause,
-              "A corrected label has this effect. If you have corrected none, check the periods "
-              "with `sudo signet-agent label` on the class's board. If you have, " +
-                  command,
-              accept};
-    if (boards.empty())
-      return {cause, "Put the rows of the class back on its board. Otherwise, " + command, accept};
+      return accept(remedy_for_missed_fault(job), "To use this model anyway,");
+    if (boards.empty() && takes_labels_from_periods(job.last.classes.label))
+      return accept(
+          "A corrected label has this effect. If you have corrected none, check the periods with "
+          "`sudo signet-agent label` on the class's board.",
+          "If you have,");
+    if (boards.empty()) return accept("Put the rows of the class back on its board.", "Otherwise,");
     unmeasured.insert(boards.begin(), boards.end());
   }
   if (!unmeasured.empty())
@@ -325,32 +361,26 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobRecor
                        names_text({unmeasured.begin(), unmeasured.end()}, kBoardsNamed) +
                        " train until the run has ended."};
   if (!why.ahead.empty())
-    return {
-        cause,
-        "This follows a restored backup. Check that no board or class is lacking, then " + command,
-        accept};
+    return accept("This follows a restored backup.",
+                  "Check that no board or class is lacking, then");
   if (why.loss_has_risen)
     return {cause, "Check the boards' data and the job's learning rate, then start the job again."};
   if (why.loss_is_worse && why.absent.empty())
-    return {cause,
-            "Check the sensors and the newest rows on all boards, then start the job again. If "
-            "they are correct, " +
-                command,
-            accept};
+    return accept(repair_rows(why.worse) + " Then start the job again.",
+                  "If the data are correct,");
   const auto& days = job.last.withhold_days;
   if (boards_have_remedy || !is_withheld_for(job, days.value_or(kUsualDays))) return {cause};
   if (!days && why.lost.empty())
     return {
         cause,
         "Set round.withhold_days = 7 in the job, so that half of the boards suffice after a week."};
-  return {cause, "Keep more boards on during the runs. To use this model anyway, " + command,
-          accept};
+  return accept("Keep more boards on during the runs.", "To use this model anyway,");
 }
 
-Words of_failed_without_faults(const RunResult& run, const JobRecord* job, std::string cause) {
+Words of_failed_without_faults(const RunResult& run, const JobHistory& job, std::string cause) {
   cause += " (there is no fault to learn)";
   const std::string why = the_reason(run.ended);
-  if (job == nullptr || job->good_run == 0)
+  if (job.deployed == 0)
     return {cause,
             why + "On the board with the fault, correct what this names, and start the job again",
             "sudo signet-agent label"};
@@ -363,12 +393,13 @@ Words of_failed_without_faults(const RunResult& run, const JobRecord* job, std::
       "signet retire" + arguments({run.job})};
 }
 
-Words of_failed(const RunResult& run, const JobRecord* job, bool boards_have_remedy) {
+Words of_failed(const RunResult& run, const JobHistory& job, bool boards_have_remedy) {
   const std::string cause = "run " + run.id + " has failed";
   if (boards_have_remedy) return {cause};
-  if (job != nullptr && !job->boards.empty() && job->boards.size() < job->last.boards_min)
-    return {cause, "Add a board, or set " + lower_agents(job->boards.size()) + "."};
-  if (job != nullptr && lacked_a_board(*job))
+  const bool had_boards = std::to_string(job.last.number) == run.id;
+  if (had_boards && !job.boards.empty() && job.boards.size() < job.last.boards_min)
+    return {cause, "Add a board, or set " + lower_agents(job.boards.size()) + "."};
+  if (had_boards && lacked_a_board(job))
     return {cause, "The boards are back. Continue the run with", "signet resume " + run.id};
   if (run.failed_without_faults) return of_failed_without_faults(run, job, cause);
   const bool had_no_data = run.round == 0 && run.agents == 0;
@@ -379,20 +410,53 @@ Words of_failed(const RunResult& run, const JobRecord* job, bool boards_have_rem
           "signet runs"};
 }
 
-Words of_run(const RunResult& run, const Deployments& deployments, bool boards_have_remedy) {
-  const JobRecord* job = deployments.job(run.job);
-  if (job != nullptr && std::to_string(job->last.number) != run.id) job = nullptr;
+Words of_review(const JudgedRun& run, const JobHistory& job,
+                const std::map<Problem, Affected>& boards) {
+  const auto spoiled = boards.find(Problem::WorseNight);
+  const std::string advice =
+      spoiled != boards.end()
+          ? repair_rows(spoiled->second.boards) + " Then start the job again."
+          : "Check the newest rows and labels in all logs, then start the job again.";
+  const std::uint64_t good = job.reference.run;
+  const auto back = run.taken_by > 0 && job.standing_of(good) == Standing::Good
+                        ? try_order(job, {.number = good, .force = true})
+                        : std::nullopt;
+  auto anyway = try_order(job, {run.number});
+  anyway->is_declined = false;  // The cause says so.
+  return {"run " + std::to_string(run.number) + " was declined by " +
+              names_text(run.declined_by, kBoardsNamed),
+          advice +
+              inner_order("", back,
+                          "returns all boards to the model that was offered to them before.") +
+              inner_order("If the data are correct, ", anyway, "puts the model into use anyway.") +
+              " This shows the boards' reasons",
+          "signet models"};
+}
+
+Words of_run(const JudgedRun& judged, const RunResult& run, const Deployments& deployments,
+             bool boards_have_remedy) {
+  const JobHistory& job = deployments.history(run.job);
   const std::string name = "run " + run.id;
-  if (run.state == RunStatus::Failed) return of_failed(run, job, boards_have_remedy);
-  if (run.withheld.empty())
+  const bool is_last = job.last.number == judged.number;
+  if (judged.standing == Standing::Failed) return of_failed(run, job, boards_have_remedy);
+  if (judged.standing == Standing::NotUseful)
     return {name + " gave no useful model",
-            "Give the boards more data, or change the job as the run's warning says. Then start it "
-            "again."};
-  if (job == nullptr) return {name + " is withheld", "Start the job again."};
-  return of_withheld(name, withholding_of(deployments, run.job), *job, boards_have_remedy);
+            is_last && job.last.is_of_faults()
+                ? "The model misses the marked faults. " + remedy_for_missed_fault(job) +
+                      " If all of that is right, train for more rounds."
+                : "Give the boards more data, or change the job as the run's warning says. Then "
+                  "start it again."};
+  if (!is_last) return {name + " is withheld", "Start the job again."};
+  return of_withheld(name, withholding_of(job, deployments.boards_ahead(run.job)), job,
+                     boards_have_remedy);
 }
 
 }  // namespace remedies_detail
+
+std::string command_of(const DeployRun& order) {
+  return "signet deploy " + std::to_string(order.number) + (order.force ? " --force" : "") +
+         (order.new_normal ? " --new-normal" : "") + remedies_detail::arguments(order.boards);
+}
 
 JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::string& name,
                              const Deployments& deployments) {
@@ -406,20 +470,24 @@ JobProblem problem_of_lost(const std::vector<std::string>& boards) {
   return {Problem::Absent, std::move(words.cause), boards, true, std::move(words.remedy)};
 }
 
-JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
+JobProblem problem_of_run(const JudgedRun& judged, const RunResult& run,
+                          const Deployments& deployments,
                           const std::map<Problem, Affected>& boards) {
   using namespace remedies_detail;
+  const JobHistory& job = deployments.history(run.job);
   const bool boards_have_remedy = std::ranges::any_of(boards, [](const auto& one) {
     return one.first >= Problem::Absent && one.first <= Problem::MissesRuns &&
            !one.second.urgent.empty();
   });
   const bool awaits_boards = boards.contains(Problem::Reconnecting);
-  auto [cause, remedy, command] = of_run(run, deployments, boards_have_remedy || awaits_boards);
+  auto [cause, remedy, command] =
+      judged.standing == Standing::Declined
+          ? of_review(judged, job, boards)
+          : of_run(judged, run, deployments, boards_have_remedy || awaits_boards);
   if (awaits_boards && !boards_have_remedy && remedy.empty())
     remedy = "Start the job again when its boards have reconnected.";
   const bool needs_action = boards_have_remedy || !remedy.empty();
-  const JobRecord* job = deployments.job(run.job);
-  if (needs_action && (job == nullptr || job->good_run == 0)) {
+  if (needs_action && job.deployed == 0) {
     const std::string retire =
         "If the job was a mistake, run `signet retire" + arguments({run.job}) + "`.";
     remedy = remedy.empty() ? retire : retire + " Otherwise: " + remedy;
@@ -429,21 +497,6 @@ JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
           .needs_action = needs_action,
           .remedy = std::move(remedy),
           .command = std::move(command)};
-}
-
-JobProblem problem_of_review(const SavedOffer& offer, const JobRecord& job) {
-  using remedies_detail::deploy;
-  const std::string back =
-      offer.taken_by == 0 || job.earlier_run == 0
-          ? ""
-          : " `" + deploy(job.earlier_run) + " --force` returns all boards to the last good model.";
-  return {.kind = Problem::BadRun,
-          .text = "run " + offer.offer.run_name + " was declined by " +
-                  names_text(offer.declined_by, kBoardsNamed),
-          .remedy = "Check the newest rows and labels in all logs, then start the job again." +
-                    back + " If the data are correct, `" + deploy(job.good_run) +
-                    " --force` puts the model into use anyway. This shows the boards' reasons",
-          .command = "signet models"};
 }
 
 JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s) {

@@ -1,4 +1,5 @@
-// The words of each problem: its cause, and the one remedy that applies now.
+// The words of each problem: its cause, and the one remedy that applies now. Each deployment in a
+// remedy is an order that plan.hpp has tried.
 #pragma once
 
 #include <map>
@@ -12,6 +13,9 @@ namespace signet {
 /// A timer is named after the job's file, which need not have the job's name.
 inline constexpr const char* kListTimers = "systemctl list-timers --all 'signet-retrain@*'";
 
+/// As the owner types it.
+std::string command_of(const DeployRun& order);
+
 /// A problem that board_problems() has found.
 JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::string& name,
                              const Deployments& deployments);
@@ -19,13 +23,10 @@ JobProblem problem_of_boards(Problem kind, const Affected& affected, const std::
 /// The problem of `boards` that a run has lost before they became boards of its job.
 JobProblem problem_of_lost(const std::vector<std::string>& boards);
 
-/// The problem of a job whose last `run` was not good. It has no remedy if one of the `boards`
-/// does.
-JobProblem problem_of_run(const RunResult& run, const Deployments& deployments,
+/// The problem of a job's bad_run(). It has no remedy if one of the `boards` does.
+JobProblem problem_of_run(const JudgedRun& judged, const RunResult& run,
+                          const Deployments& deployments,
                           const std::map<Problem, Affected>& boards);
-
-/// The problem of a job whose last good run the boards have declined in this `offer`.
-JobProblem problem_of_review(const SavedOffer& offer, const JobRecord& job);
 
 /// The problem of a first `run` that has waited for its boards for `waited_s`. It needs no action
 /// at first, because even connected boards take a while to join.

@@ -7,6 +7,7 @@
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/control/upgrades.hpp"
+#include "coordinator/deployment/withholding.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 
 namespace signet {
@@ -41,10 +42,8 @@ void each_run_field(Run& r, bool details, Visit&& visit) {
   visit.later("verdict", r.verdict);
   visit.later("outcome", r.outcome);
   visit.later("warnings", r.warnings);
-  visit.later("good", r.good);
-  visit.later("is_declined", r.is_declined);
+  each_standing_field(r.judged, visit);
   visit.later("slow_boards", r.slow_boards);
-  visit.later("withheld", r.withheld);
   visit.later("result_model", r.result_model);
   visit.later("is_untested", r.is_untested);
   visit.later("is_of_network", r.is_of_network);
@@ -184,13 +183,26 @@ void add_saved(const SavedResults& saved, std::span<AgentAnswer> agents) {
   }
 }
 
-bool has_useful_model(const StatusAnswer& status) {
-  return status.model_outcome != ModelOutcome::None &&
-         status.model_outcome != ModelOutcome::NotUseful && !status.model.empty();
+StandingAnswer own_standing(const StatusAnswer& status) {
+  if (status.serving && is_open(status.state)) return {};
+  if (status.state == RunStatus::Failed || status.outcome == RunStatus::Failed)
+    return {Standing::Failed};
+  if (status.model_outcome == ModelOutcome::NotUseful) return {Standing::NotUseful};
+  if (status.model_outcome == ModelOutcome::None) return {};
+  return {.standing = Standing::Good, .good = true};
 }
 
-bool is_good_run(const StatusAnswer& status) {
-  return has_useful_model(status) && status.withheld.empty();
+StandingAnswer standing_in(const JobHistory& job, std::uint64_t number, RunStatus state) {
+  const JudgedRun* run = job.find(number);
+  if (run == nullptr || state < RunStatus::Done) return {};
+  StandingAnswer answer{.standing = run->standing,
+                        .losses = losses_text(job, *run),
+                        .good = is_good(run->standing),
+                        .is_declined = run->standing == Standing::Declined};
+  if (run->standing == Standing::Withheld) answer.withheld = run->withheld.text();
+  if (answer.is_declined) answer.declined_by = run->declined_by;
+  answer.declined_by.resize(std::min(answer.declined_by.size(), kAwaitedNamesMax));
+  return answer;
 }
 
 std::string result_model(const StatusAnswer& status) {
@@ -228,8 +240,7 @@ RunResult with_figures(RunResult run, const StatusAnswer& status,
   // The trivial answer of test data says nothing about a result on held-out samples.
   if (status.quality.boards > 0) run.adapted = status.quality.adapted;
   run.slow_boards = status.slow_boards;
-  run.withheld = status.withheld;
-  run.good = is_good_run(status);
+  run.judged = own_standing(status);
   run.worst_board = status.holdout_worst_board;
   run.worst = status.holdout_worst;
   run.model = status.model;

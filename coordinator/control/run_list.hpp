@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "coordinator/control/answers.hpp"
+#include "coordinator/deployment/history.hpp"
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 
@@ -51,13 +52,12 @@ struct RunResult {
   ModelScore score = {}, trivial = {};
   std::vector<std::string> targets = {};  ///< see Quality
   std::string verdict = {};               ///< to_string(Verdict)
-  bool good = false;                      ///< see is_good_run()
+  StandingAnswer judged = {};
   std::string worst_board = {};
   ModelScore worst = {};
   std::string model = {}, state_file = {};
   std::vector<std::string> warnings = {};           ///< see Quality
   std::vector<std::string> slow_boards = {};        ///< see StatusAnswer
-  std::string withheld = {};                        ///< see StatusAnswer
   std::string result_model = {};                    ///< see result_model()
   bool is_untested = false, is_of_network = false;  ///< see Quality
   std::string continued = {};                       ///< see StatusAnswer
@@ -69,7 +69,6 @@ struct RunResult {
   bool failed_without_faults = false;  ///< its marks are removed or unusable; this is not sent
   bool is_of_faults = false;           ///< see Quality
   BoardTraffic traffic = {};
-  bool is_declined = false;  ///< it was good, until the boards declined its model
   // Details, which are only sent for a single run:
   std::vector<BoardResult> boards = {};
   std::vector<ClassAnswer> classes = {};
@@ -78,10 +77,11 @@ struct RunResult {
 /// The oldest first.
 using SharedRuns = std::shared_ptr<const std::vector<RunResult>>;
 
-/// True if the run is done, and its model is offered unless it is withheld.
-bool has_useful_model(const StatusAnswer& status);
-/// True if it is also not withheld. Only such a model is offered without `signet deploy`.
-bool is_good_run(const StatusAnswer& status);
+/// The standing of a run by its own result. That is all there is to it outside of `serve`, where
+/// the job's history has the last word.
+StandingAnswer own_standing(const StatusAnswer& status);
+/// The standing of a run in a history, unless the run is open again.
+StandingAnswer standing_in(const JobHistory& job, std::uint64_t number, RunStatus state);
 
 /// The file of the model that `status.quality` describes. "" while the run trains, and if it has
 /// ended between two evaluations.

@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "coordinator/deployment/history.hpp"
 #include "core/base/result.hpp"
 #include "core/job/job.hpp"
 
@@ -67,18 +68,6 @@ struct StopRun {};
 struct ResumeRun {
   std::uint64_t number = 0;                 ///< 0: the last run
   std::optional<std::int64_t> rounds = {};  ///< replaces stop.rounds
-};
-/// Offers the model of a run again.
-struct DeployRun {
-  std::uint64_t number = 0;
-  std::vector<std::string> boards = {};  ///< empty: all
-  bool force = false;                    ///< the boards do not compare it
-  bool new_normal = false;               ///< the same, and all their rows count as normal
-};
-/// Removes a board from the boards of a job.
-struct ForgetBoard {
-  std::string name;
-  std::string job = {};  ///< "": of all jobs
 };
 /// Leaves a job out of all reports until its next run.
 struct RetireJob {

@@ -8,6 +8,7 @@
 #include <span>
 #include <string_view>
 
+#include "coordinator/deployment/standing.hpp"
 #include "coordinator/round/attendance.hpp"
 #include "core/wire/model_messages.hpp"
 
@@ -42,14 +43,17 @@ inline bool is_open(RunStatus status) {
 }
 
 /// What a run has concluded about its model. Whether a useful one is withheld depends on the job's
-/// boards and classes, which may change later; see withholding.hpp.
+/// boards and classes, which may change later; see history.hpp.
 enum class ModelOutcome {
   None,  ///< the run is not done
   Useful,
-  NotUseful,     ///< it does not clearly beat the trivial answer
+  NotUseful,     ///< it does not clearly beat the trivial answer, or finds no fault
   LossHasRisen,  ///< it has no evaluation, and its training loss has risen
 };
 inline constexpr std::array kModelOutcomeWords{"", "useful", "not_useful", "loss_has_risen"};
+
+inline constexpr std::array kStandingWords{
+    "", "failed", "nothing_to_learn", "not_useful", "withheld", "in_review", "declined", "good"};
 
 /// What `signet predict` needs for the coordinator's file of a model.
 enum class ModelUse {
@@ -179,6 +183,9 @@ inline StateWords words_of(RunStatus /*any*/) {
 }
 inline StateWords words_of(ModelOutcome /*any*/) {
   return kModelOutcomeWords;
+}
+inline StateWords words_of(Standing /*any*/) {
+  return kStandingWords;
 }
 inline StateWords words_of(ModelUse /*any*/) {
   return kModelUseWords;

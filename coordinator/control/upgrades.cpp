@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "coordinator/control/json_fields.hpp"
 #include "coordinator/control/released_reasons.hpp"
+#include "coordinator/deployment/deployments.hpp"
 #include "core/data/summary.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 
@@ -119,6 +122,110 @@ bool upgrade_schedule(Json& schedule, const Json& file, std::uint64_t last_id) {
   return true;
 }
 
+/// What the offers of version 2 say about a job.
+struct OffersToAll {
+  std::uint64_t last = 0;    ///< the run of the last one
+  std::uint64_t chosen = 0;  ///< that of the last one without a review, if the owner has made it
+  std::map<std::uint64_t, Json> reviews = {};
+  std::set<std::string> odd_boards = {};  ///< of the last one
+};
+
+OffersToAll offers_to_all(const Json& file, const std::string& job, std::uint64_t good_run) {
+  OffersToAll found;
+  for (const Json& offer : file.at("offers")) {
+    std::string of_job, run_name, review;
+    std::vector<std::string> boards;
+    bool automatic = false;
+    FieldReader reader{offer, ""};
+    reader("job", of_job);
+    reader("run_name", run_name);
+    reader("boards", boards);
+    reader("automatic", automatic);
+    reader.later("review", review);
+    if (of_job != job || !boards.empty()) continue;
+    found.last = run_number(run_name);
+    found.odd_boards.clear();
+    reader.later("odd_boards", found.odd_boards);
+    if (!review.empty()) found.reviews[found.last] = offer;
+    if (review.empty() || (found.last != good_run && review != "declined"))
+      found.chosen = automatic ? 0 : found.last;
+  }
+  return found;
+}
+
+/// The figures of the run that a job of version 2 has last offered.
+Json reference_in(const Json& job) {
+  Json reference{{"run", job["good_run"]}, {"time", job["good_time"]}};
+  for (const char* key :
+       {"label", "classes", "settings", "withheld_since", "loss_kind", "first_loss", "last_loss"})
+    if (job.contains(key)) reference[key] = job[key];
+  reference["boards"] = job["boards"];
+  // Releases up to 0.6 saved no last run, and no sizes of the logs.
+  reference["is_unread"] = !job.contains("last_run") && job["good_run"] != 0;
+  return reference;
+}
+
+/// `held` are those from which the job's last offer was held back.
+std::vector<std::string> odd_boards_of(const Json& job, const std::set<std::string>& held) {
+  const bool has_classes = job.contains("classes") && !job["classes"].empty();
+  std::vector<std::string> names;
+  for (const auto& [name, board] : job["boards"].items()) {
+    BoardFindings found;
+    if (board.contains("findings")) each_board_finding(found, FieldReader{board["findings"], ""});
+    const bool may_be_odd = found.odd || !found.attendance.took_part();
+    if ((found.outvoted && !has_classes) || (may_be_odd && held.contains(name)))
+      names.push_back(name);
+  }
+  return names;
+}
+
+/// Version 2 compared new runs with the last offered one, even if it was declined or rolled back.
+bool add_history(Json& job, const Json& file) {
+  std::string name;
+  std::uint64_t good_run = 0, earlier_run = 0;
+  std::int64_t good_time = 0, earlier_time = 0;
+  std::vector<std::string> declined;
+  FieldReader reader{job, ""};
+  reader("name", name);
+  reader("good_run", good_run);
+  reader("good_time", good_time);
+  reader.later("earlier_run", earlier_run);
+  reader.later("earlier_time", earlier_time);
+  reader.later("declined_runs", declined);
+  if (!reader.wrong.empty() || !job.contains("boards") || !job["boards"].is_object()) return false;
+  const Json own = reference_in(job);
+  OffersToAll offers = offers_to_all(file, name, good_run);
+  job["odd_boards"] = odd_boards_of(job, offers.odd_boards);
+
+  // restore_histories() gives the runs without a time their places.
+  std::map<std::uint64_t, std::pair<std::int64_t, const char*>> standings{
+      {earlier_run, {earlier_time, "good"}}, {good_run, {good_time, "good"}}};
+  for (const std::string& run : declined) standings[run_number(run)].second = "declined";
+  const bool has_review = offers.last == good_run && offers.reviews.contains(good_run);
+  if (has_review && offers.reviews[good_run]["review"] == "open")
+    standings[good_run].second = "in_review";
+  const bool is_good = standings[good_run].second == std::string_view("good");
+  standings.erase(0);
+  job["runs"] = Json::array();
+  for (const auto& [number, standing] : standings) {
+    Json run{{"number", number}, {"time", standing.first}, {"standing", standing.second}};
+    for (const char* key : {"declined_by", "taken_by"})
+      if (offers.reviews[number].contains(key)) run[key] = offers.reviews[number][key];
+    job["runs"].push_back(std::move(run));
+  }
+
+  const bool goes_back = offers.chosen != 0 && offers.chosen != good_run;
+  const std::uint64_t before = goes_back ? offers.chosen : earlier_run;
+  const Json earlier{{"run", before}, {"time", earlier_time}, {"is_unread", before != 0}};
+  const bool keeps_own = is_good && !(goes_back && offers.last == before);
+  job["reference"] = keeps_own ? own : earlier;
+  if (is_good && own.contains("withheld_since"))
+    job["reference"]["withheld_since"] = own["withheld_since"];
+  if (has_review) job["other_reference"] = keeps_own ? earlier : own;
+  job["deployed"] = offers.last != 0 ? offers.last : good_run;
+  return true;
+}
+
 /// Support 1 stood for an agent that knew no offers. The board takes them once it is upgraded.
 bool upgrade_support(Json& board) {
   if (!board.contains("support")) return false;
@@ -139,18 +246,21 @@ bool upgrade_board_result(Json& board) {
 
 }  // namespace upgrades_detail
 
-bool upgrade_deployments(Json& file) {
+bool upgrade_deployments(Json& file, std::uint64_t version) {
   using namespace upgrades_detail;
   std::uint64_t last_id = 0;
   FieldReader reader{file, ""};
   reader("last_id", last_id);
-  if (!reader.wrong.empty()) return false;
+  if (!reader.wrong.empty() || !file.contains("offers")) return false;
   for (const char* list : {"jobs", "schedules"}) file.emplace(list, Json::array());
-  file["version"] = 2U;
-  return upgrade_each(file, "boards", upgrade_support) &&
-         upgrade_each(file, "jobs", [&](Json& job) { return upgrade_job(job, last_id); }) &&
-         upgrade_each(file, "schedules",
-                      [&](Json& one) { return upgrade_schedule(one, file, last_id); });
+  const bool is_second =
+      version == 2 ||
+      (upgrade_each(file, "boards", upgrade_support) &&
+       upgrade_each(file, "jobs", [&](Json& job) { return upgrade_job(job, last_id); }) &&
+       upgrade_each(file, "schedules",
+                    [&](Json& one) { return upgrade_schedule(one, file, last_id); }));
+  return is_second &&
+         upgrade_each(file, "jobs", [&file](Json& job) { return add_history(job, file); });
 }
 
 void upgrade_results(Json& results) {

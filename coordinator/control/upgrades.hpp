@@ -12,9 +12,10 @@
 
 namespace signet {
 
-/// Turns the deployments of version 1, which releases up to 0.11 wrote, into those of version 2.
-/// Returns false if they are damaged.
-bool upgrade_deployments(Json& file);
+/// Turns the deployments of version 1, which releases up to 0.11 wrote, or of version 2 into those
+/// of version 3. restore_histories() adds what only the runs' folders have. Returns false if they
+/// are damaged.
+bool upgrade_deployments(Json& file, std::uint64_t version);
 
 /// Completes the results of a state file. Damaged parts stay as they are, for the reader to report.
 void upgrade_results(Json& results);

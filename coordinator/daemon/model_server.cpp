@@ -88,6 +88,7 @@ void ModelServer::note(const CoordinatorEvent& event) {
   changed_ = true;
   // At once, because after a crash the jobs would wait for the old name.
   save_reports(steady_now(), true);
+  perform_actions();
 }
 
 Status ModelServer::receive(Instant now, const std::string& peer, const std::string& key_name,
@@ -106,6 +107,9 @@ void ModelServer::perform_actions() {
     if (const auto* chunk = std::get_if<SendChunk>(&action)) send_chunk(*chunk);
     if (const auto* note = std::get_if<Note>(&action)) log_note(*note);
   }
+  if (listener_ &&
+      std::exchange(told_revision_, deployments_.revision()) != deployments_.revision())
+    listener_();
 }
 
 void ModelServer::send_chunk(const SendChunk& chunk) {
@@ -139,46 +143,72 @@ std::string ModelServer::path_of(const SavedOffer& offer) const {
   return std::filesystem::path(folder_) / offer.path;
 }
 
-Status ModelServer::offer(SavedOffer offer, const std::optional<RunAttendance>& run,
-                          bool goes_back) {
-  if (!folder_.empty()) offer.path = std::filesystem::path(offer.path).lexically_relative(folder_);
-  Deployments changed = deployments_;
-  const bool is_deployed = !offer.automatic;
-  if (!changed.add(std::move(offer), unix_time())) return {};
-  if (run && !goes_back) changed.add_run(*run, true);
-  if (run && is_deployed) changed.deploy(*run);
+void ModelServer::watch_standings(std::function<void()> listener) {
+  listener_ = std::move(listener);
+  if (listener_) listener_();
+}
+
+/// `model` is the file of a new offer, if `changed` has one.
+Status ModelServer::adopt(Deployments changed, ByteView model) {
+  const DeploymentRecord& record = changed.record();
+  if (!model.empty() && record.last_id != deployments_.record().last_id)
+    if (auto copied = write_file_atomically(path_of(record.offers.back()), model); !copied)
+      return copied;
   if (auto saved = save(changed); !saved) return saved;
+  const bool has_news = record.offers != deployments_.record().offers ||
+                        record.schedules != deployments_.record().schedules;
   deployments_ = std::move(changed);
-  server_.announce();
+  if (has_news) server_.announce();
   perform_actions();
   return {};
 }
 
-void ModelServer::add_run(const RunAttendance& run, bool good) {
-  deployments_.add_run(run, good);
-  changed_ = true;
-  save_reports(steady_now(), true);
+void ModelServer::offer(SavedOffer offer) {
+  deployments_.add(std::move(offer), unix_time());
+  server_.announce();
+  perform_actions();
 }
 
-Result<Forgotten> ModelServer::forget(const std::string& board, const std::string& job) {
+Status ModelServer::end_run(const RunAttendance& run, OfferAndFile model) {
+  model.offer.path = std::filesystem::path(model.offer.path).lexically_relative(folder_);
   Deployments changed = deployments_;
-  if (!changed.forget(board, job))
+  changed.end_run(run, std::move(model.offer), unix_time());
+  return adopt(std::move(changed), model.file);
+}
+
+Status ModelServer::deploy(const DeployRun& order, const RunAttendance& run, OfferAndFile model) {
+  model.offer.path = std::filesystem::path(model.offer.path).lexically_relative(folder_);
+  Deployments changed = deployments_;
+  const Status allowed = changed.deploy(order, run, std::move(model.offer), unix_time());
+  return allowed ? adopt(std::move(changed), model.file) : allowed;
+}
+
+void ModelServer::note(const std::string& job, const HistoryEvent& event) {
+  deployments_.note(job, event);
+  changed_ = true;
+  perform_actions();
+}
+
+Result<Forgotten> ModelServer::forget(const ForgetBoard& order) {
+  const auto& [board, job] = order;
+  Deployments changed = deployments_;
+  if (!changed.forget(order))
     return Error{ErrorKind::Missing, quoted_text(board) + " is not a board of " +
                                          (job.empty() ? "any job" : "the job " + quoted_text(job)) +
                                          "; `signet status` names the missing boards of each job"};
   Forgotten forgotten{deployments_.own_classes({board}, job)};
   for (const auto& [name, known] : changed.record().jobs) {
-    if (deployments_.job(name)->boards.size() == known.boards.size()) continue;
-    if (known.last.number != known.good_run && known.last.is_useful &&
+    if (deployments_.history(name).boards.size() == known.boards.size()) continue;
+    const JudgedRun* last = known.find(known.last.number);
+    if (last != nullptr && last->standing == Standing::Withheld &&
         !lost_class_names(known).empty()) {
-      forgotten.withheld.push_back(std::to_string(known.last.number));
-      forgotten.losses.push_back(losses_text(known));
+      forgotten.withheld.push_back(std::to_string(last->number));
+      forgotten.losses.push_back(losses_text(known, *last));
     }
     forgotten.may_lose_classes |= std::ranges::any_of(
-        known.classes.recalls, [](const ClassRecall& one) { return one.boards.empty(); });
+        known.reference.classes.recalls, [](const ClassRecall& one) { return one.boards.empty(); });
   }
-  if (auto saved = save(changed); !saved) return saved.error();
-  deployments_ = std::move(changed);
+  if (auto saved = adopt(std::move(changed)); !saved) return saved.error();
   return forgotten;
 }
 
@@ -200,11 +230,7 @@ void ModelServer::note_start(const std::string& job, std::optional<std::int64_t>
 Status ModelServer::retire(const std::string& job) {
   Deployments changed = deployments_;
   changed.set_schedule(job, {.is_retired = true});
-  if (auto saved = save(changed); !saved) return saved;
-  deployments_ = std::move(changed);
-  server_.announce();
-  perform_actions();
-  return {};
+  return adopt(std::move(changed));
 }
 
 void ModelServer::drop_missing_files() {

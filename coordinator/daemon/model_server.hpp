@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "coordinator/deployment/deployments.hpp"
 #include "coordinator/enrolment/enrolment.hpp"
 #include "coordinator/lifecycle/offer_server.hpp"
+#include "coordinator/runs/run_offer.hpp"
 #include "core/platform/net/transport.hpp"
 #include "core/wire/messages.hpp"
 
@@ -37,21 +39,22 @@ class ModelServer {
   /// The agents of this run stay after its end, until close_run().
   void open_run(RunId run) { server_.open_run(run); }
   void close_run();
-  /// Saves the offer and sends it. An offer to all boards has its `run`, which becomes the last
-  /// good run of its job unless it `goes_back`. Fails like write_file_atomically(), without a
-  /// change.
-  Status offer(SavedOffer offer, const std::optional<RunAttendance>& run = {},
-               bool goes_back = false);
-  /// See Deployments::add_run().
-  void add_run(const RunAttendance& run, bool good);
-  void set_settings(const std::string& job, std::uint64_t settings) {
-    deployments_.set_settings(job, settings);
-  }
-  /// See Deployments::forget(). Fails with Missing, or like offer().
-  Result<Forgotten> forget(const std::string& board, const std::string& job);
+  /// Calls `listener` now, and whenever a standing may have changed.
+  void watch_standings(std::function<void()> listener);
+  /// See Deployments::add().
+  void offer(SavedOffer offer);
+  /// See Deployments::end_run(). Saves the model if it is offered. Fails like
+  /// write_file_atomically(), without a change.
+  Status end_run(const RunAttendance& run, OfferAndFile model);
+  /// Fails like end_run() and Deployments::deploy().
+  Status deploy(const DeployRun& order, const RunAttendance& run, OfferAndFile model);
+  /// See Deployments::note(). The event counts even if it cannot be saved yet.
+  void note(const std::string& job, const HistoryEvent& event);
+  /// See Deployments::forget(). Fails with Missing, or like end_run().
+  Result<Forgotten> forget(const ForgetBoard& order);
   /// A run of the job has begun, which ends its retirement. Without an age, it keeps the saved one.
   void note_start(const std::string& job, std::optional<std::int64_t> overdue_after_s);
-  /// Fails like offer().
+  /// Fails like end_run().
   Status retire(const std::string& job);
   /// Withdraws the offers whose files were deleted.
   void drop_missing_files();
@@ -74,6 +77,7 @@ class ModelServer {
   void send(const PeerId& peer, const ModelMessage& message);
   std::string path_of(const SavedOffer& offer) const;
   Status save(const Deployments& deployments) const;
+  Status adopt(Deployments changed, ByteView model = {});
 
   CoordinatorTransport& transport_;
   const Enrolment* fleet_;
@@ -83,6 +87,8 @@ class ModelServer {
   std::string folder_;  // "": nothing is saved
   bool changed_ = false, save_failed_ = false;
   Instant saved_at_{};
+  std::function<void()> listener_;
+  std::uint64_t told_revision_ = 0;
   std::uint64_t unreadable_offer_ = 0;  // the last one that was logged
 };
 

@@ -64,8 +64,11 @@ ModelsAnswer Operators::models(std::string_view after, std::size_t count_max, In
 
 void Operators::add_fleet(StatusAnswer& status, Instant now) const {
   if (registrar_ != nullptr) status.unknown_boards = registrar_->unknown_boards().list(now);
-  if (const auto run = std::ranges::find(*runs_, status.id, &RunResult::id); run != runs_->end())
+  status.judged = own_standing(status);
+  if (const auto run = std::ranges::find(*runs_, status.id, &RunResult::id); run != runs_->end()) {
     status.continued = run->continued;
+    if (status.serving && status.state >= RunStatus::Done) status.judged = run->judged;
+  }
   status.awaits_reconnections |=
       std::ranges::any_of(models_.connections().by_name(), [now](const auto& board) {
         return board.second.peer.empty() && board.second.is_returning(now);

@@ -81,7 +81,9 @@ Status Training::restore_board_results() {
   saved_results_ = std::move(*results);
   saved_traffic_ = saved_results_.status.traffic;
   boards_at_opening_ = saved_results_.boards;
-  if (parts_.page != nullptr) parts_.page->remember(saved_results_);
+  if (parts_.page == nullptr) return {};
+  parts_.page->remember(saved_results_);
+  parts_.page->count_from(boards_at_opening_);
   return {};
 }
 

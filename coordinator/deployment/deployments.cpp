@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/check.hpp"
 #include "core/base/from_text.hpp"
-#include "core/base/margins.hpp"
 
 namespace signet {
 namespace deployments_detail {
@@ -35,50 +35,23 @@ void count_declines(const std::vector<BoardModel>& models, BoardRecord& board) {
   board.declines = std::move(declines);
 }
 
-void note_findings(const BoardFindings& now, std::int64_t time, JobBoard& board) {
-  board.last = now;
-  if (now.attendance.took_part()) {
-    board.absent_since = 0;
-  } else if (board.absent_since == 0) {
-    board.absent_since = time;
-  }
-}
-
-/// A run's own files do not follow a later rename, but the record does.
-BoardFindings board_in(const RunAttendance& run, const std::string& name, const JobRecord& job) {
-  if (const auto found = run.boards.find(name); found != run.boards.end()) return found->second;
-  const JobBoard& board = job.boards.at(name);
-  if (run.run.number == job.last.number) return {board.last.attendance};
-  return {{board.helped == run.run.number ? Absence::None : Absence::Off}};
-}
-
-bool is_only_of(const ClassRecall& known, const std::vector<std::string>& boards) {
-  return known.lists_all_boards() && std::ranges::all_of(known.boards, [&](const auto& board) {
-           return std::ranges::count(boards, board) > 0;
-         });
-}
-
-/// `model` is the one that the board uses for the offer's job.
-bool is_held_back(const SavedOffer& offer, const std::string& board, const BoardModel& model) {
-  const bool has_other_model = model.run != RunId{} && model.run != offer.offer.run;
-  return has_other_model && std::ranges::count(offer.odd_boards, board) > 0;
+/// A report from the saved deployments lacks `uncompared`, so the other conditions count too.
+bool is_result_of_comparison(const BoardModel& model) {
+  const bool has_decided =
+      model.outcome == OfferOutcome::Taken || model.outcome == OfferOutcome::Declined;
+  return has_decided && !model.uncompared && model.check != OfferCheck::NotCompared &&
+         !model.unfit && model.run != RunId{};
 }
 
 }  // namespace deployments_detail
 
-std::vector<std::string> JobRecord::lacking_boards() const {
-  std::vector<std::string> names;
-  for (const auto& [name, board] : boards)
-    if (board.in_model && !board.last.attendance.took_part()) names.push_back(name);
-  return names;
+std::uint64_t run_number(const std::string& name) {
+  return from_text<std::uint64_t>(name).value_or(0);
 }
 
-bool JobRecord::has_worse_loss() const {
-  const TrainingLosses& now = last.losses;
-  const bool is_comparable =
-      last.compares_losses && last.settings == settings && now.kind == losses.kind;
-  return is_comparable && now.last && losses.last &&
-         is_far_higher_loss(*now.last, *losses.last, losses.first);
+bool SavedOffer::is_held_back(const std::string& board, const BoardModel* model) const {
+  const bool has_other_model = model != nullptr && model->run != RunId{} && model->run != offer.run;
+  return has_other_model && std::ranges::count(odd_boards, board) > 0;
 }
 
 bool SavedOffer::is_for(const std::string& board) const {
@@ -89,35 +62,112 @@ Deployments::Deployments(DeploymentRecord record) : record_(std::move(record)) {
   for (const auto& [name, board] : record_.boards) count(board, true);
 }
 
-bool Deployments::add(SavedOffer offer, std::int64_t now) {
-  const ModelOffer& added = offer.offer;
-  const auto is_same_file = [&](const SavedOffer& other) {
-    return other.offer.run == added.run && other.offer.digest == added.digest;
+void Deployments::note(const std::string& job, const HistoryEvent& event) {
+  const auto known = record_.jobs.try_emplace(job, JobHistory{.last_offer = record_.last_id}).first;
+  SIGNET_CHECK(signet::apply(known->second, event), "the event cannot be refused");
+  // Each board of a large fleet decides, and that changes no standing while the review is open.
+  const auto* decided = std::get_if<BoardDecided>(&event);
+  if (decided != nullptr && known->second.standing_of(decided->number) == Standing::InReview)
+    return;
+  ++revision_;
+  follow_reviews(job);
+}
+
+/// Boards that cannot compare a model learn the result of its review from its offer.
+void Deployments::follow_reviews(const std::string& job) {
+  for (SavedOffer& one : record_.offers) {
+    if (one.offer.job != job || one.offer.review == OfferReview::None) continue;
+    const Standing standing = history(job).standing_of(one.number());
+    if (standing == Standing::Declined)
+      one.offer.review = OfferReview::Declined;
+    else if (standing == Standing::Good ||
+             (standing != Standing::InReview && one.offer.review == OfferReview::Open))
+      one.offer.review = OfferReview::Passed;
+  }
+}
+
+void Deployments::end_run(const RunAttendance& run, SavedOffer offer, std::int64_t now) {
+  const auto is_same_file = [&offer](const SavedOffer& other) {
+    return other.offer.run == offer.offer.run && other.offer.digest == offer.offer.digest;
   };
-  if (offer.automatic && std::ranges::any_of(record_.offers, is_same_file)) return false;
+  const JobHistory& job = history(run.job);
+  if (was_offered(job.standing_of(run.run.number)) &&
+      std::ranges::any_of(record_.offers, is_same_file))
+    return;
+  note(run.job, ReviewClosed{});
+  // Spoiled data may raise the first loss of a run, and the boards' margins with it.
+  if (auto& first = offer.offer.first_loss) {
+    first = run.run.losses.first.value_or(*first);
+    first = std::min(*first, history(run.job).reference.losses.first.value_or(*first));
+  }
+  note(run.job, RunEnded{run, Standing::Good, has_rival(offer.offer), boards_ahead(run.job)});
+  offer.automatic = true;
+  if (is_good(history(run.job).standing_of(run.run.number))) offer_to_all(std::move(offer), now);
+}
+
+Status Deployments::deploy(const DeployRun& order, const RunAttendance& run, SavedOffer offer,
+                           std::int64_t now) {
+  if (auto allowed = check_order(history(run.job), order); !allowed) return allowed;
+  if (order.boards.empty()) note(run.job, ReviewClosed{});
+  // The result of an earlier review of this run no longer counts.
+  for (SavedOffer& one : record_.offers)
+    if (order.boards.empty() && one.offer.run == offer.offer.run)
+      one.offer.review = OfferReview::None;
+  note(run.job, RunDeployed{order, run, has_rival(offer.offer)});
+  offer.boards = order.boards;
+  offer.offer.forced = order.is_forced();
+  offer.offer.new_normal = order.new_normal;
+  order.boards.empty() ? offer_to_all(std::move(offer), now) : add(std::move(offer), now);
+  return {};
+}
+
+void Deployments::offer_to_all(SavedOffer offer, std::int64_t now) {
+  const JobHistory& job = history(offer.offer.job);
+  const bool has_review = job.standing_of(offer.number()) == Standing::InReview;
+  offer.odd_boards = {job.odd_boards.begin(), job.odd_boards.end()};
+  add(std::move(offer), now);
+  if (has_review) record_.offers.back().offer.review = OfferReview::Open;
+}
+
+void Deployments::add(SavedOffer offer, std::int64_t now) {
   // A run has one file, which changes if the run is trained further.
-  std::erase_if(record_.offers, [&](const SavedOffer& other) {
-    return other.offer.run == added.run && !is_same_file(other);
+  std::erase_if(record_.offers, [&offer](const SavedOffer& other) {
+    return other.offer.run == offer.offer.run && other.offer.digest != offer.offer.digest;
   });
   // The time keeps ids increasing after the record was lost, or restored from a backup.
   record_.last_id = std::max(record_.last_id + 1,
                              static_cast<std::uint64_t>(std::max<std::int64_t>(now, 0)) * 1000);
   offer.offer.id = record_.last_id;
-  const JobRecord* of_job = job(added.job);
-  const bool is_new = offer.automatic || of_job == nullptr ||
-                      from_text<std::uint64_t>(added.run_name) > of_job->good_run;
-  if (!is_new || !offer.boards.empty() || added.forced || !has_rival(added))
-    offer.offer.review = OfferReview::None;
-  for (SavedOffer& one : record_.offers)
-    if (offer.boards.empty() && one.offer.job == added.job && one.offer.review == OfferReview::Open)
-      judge(one);
-  if (const auto known = record_.jobs.find(added.job); known != record_.jobs.end()) {
-    known->second.last_offer = record_.last_id;
-    if (offer.boards.empty()) std::erase(known->second.declined_runs, added.run_name);
-  }
+  offer.offer.review = OfferReview::None;
+  if (record_.jobs.contains(offer.offer.job)) note(offer.offer.job, OfferMade{record_.last_id});
   record_.offers.push_back(std::move(offer));
   drop_superseded();
-  return true;
+}
+
+/// True if the boards may compare the model, and one of them uses another one.
+bool Deployments::has_rival(const ModelOffer& offer) const {
+  const auto is_rival = [&offer](const BoardModel& model) {
+    return model.job == offer.job && model.run != RunId{};
+  };
+  return offer.review == OfferReview::Open &&
+         std::ranges::any_of(record_.boards, [&is_rival](const auto& board) {
+           return std::ranges::any_of(board.second.models, is_rival);
+         });
+}
+
+/// The board still has its last report.
+void Deployments::count_decisions(const std::string& board, const std::vector<BoardModel>& models) {
+  const std::vector<BoardModel>& before = record_.boards.at(board).models;
+  for (const SavedOffer& saved : record_.offers) {
+    const auto decides = [&saved](const BoardModel& model) {
+      return model.offer == saved.offer.id && deployments_detail::is_result_of_comparison(model);
+    };
+    const auto decision = std::ranges::find_if(models, decides);
+    if (saved.offer.review != OfferReview::None && decision != models.end() &&
+        std::ranges::none_of(before, decides))
+      note(saved.offer.job,
+           BoardDecided{saved.number(), board, decision->outcome == OfferOutcome::Taken});
+  }
 }
 
 /// An offer stays while it is the newest of its job for some board, or the newest of a model that
@@ -155,102 +205,45 @@ bool Deployments::withdraw(const std::string& run_name) {
                        [&](const SavedOffer& one) { return one.offer.run_name == run_name; }) > 0;
 }
 
-void Deployments::add_run(const RunAttendance& run, bool good) {
-  if (!good && run.joined.empty() && job(run.job) == nullptr) return;
-  JobRecord& known =
-      record_.jobs.try_emplace(run.job, JobRecord{.last_offer = record_.last_id}).first->second;
-  std::set<std::string> added;
-  for (const std::string& name : run.joined)
-    if ((good || known.good_run == 0 || known.former.contains(name)) &&
-        known.boards.try_emplace(name).second)
-      added.insert(name);
-  // A run that is deployed later says nothing new about the boards.
-  const bool is_last = !good || run.run.number > known.last.number;
-  for (auto& [name, board] : known.boards) {
-    const BoardFindings now = good || run.boards.contains(name)
-                                  ? deployments_detail::board_in(run, name, known)
-                                  : BoardFindings{{Absence::Off}};
-    if (is_last || added.contains(name))
-      deployments_detail::note_findings(now, run.run.time, board);
-    known.former.erase(name);
-    if (!good) continue;
-    board.loses_with_good_model = now.loses_to_trivial;
-    board.in_model = now.attendance.took_part();
-    if (board.in_model) board.helped = run.run.number;
-    if ((board.in_model && now.samples > 0) || known.settings != run.run.settings)
-      board.usual_samples = now.samples;
-  }
-  if (is_last) known.last = run.run;
-  // The clock may have been set back since.
-  if (run.run.is_useful && !known.lacking_boards().empty() &&
-      (known.withheld_since == 0 || known.withheld_since > run.run.time))
-    known.withheld_since = run.run.time;
-  if (known.has_worse_loss() && (known.worse_since == 0 || known.worse_since > run.run.time))
-    known.worse_since = run.run.time;
-  if (!good) return;
-  known.withheld_since = known.worse_since = 0;
-  known.losses = run.run.losses;
-  if (known.good_run != run.run.number && !known.is_last_offer_declined()) {
-    known.earlier_run = known.good_run;
-    known.earlier_time = known.good_time;
-  }
-  known.good_run = run.run.number;
-  known.good_time = run.run.time;
-  known.classes = (run.run.number == known.last.number ? known.last : run.run).classes;
-  known.settings = run.run.settings;
-}
-
-void Deployments::deploy(const RunAttendance& run) {
-  JobRecord& known = record_.jobs.at(run.job);
-  known.withheld_since = 0;
-  for (auto& [name, board] : known.boards) {
-    const BoardFindings then = deployments_detail::board_in(run, name, known);
-    board.in_model = then.attendance.took_part();
-    if (then.attendance.absence != Absence::ShrunkenLog) continue;
-    board.usual_samples = then.samples;
-    if (board.last.attendance.absence != Absence::ShrunkenLog) continue;
-    board.last.attendance = {};
-    board.absent_since = 0;
-  }
-}
-
 std::vector<std::string> Deployments::own_classes(const std::vector<std::string>& boards,
                                                   const std::string& job) const {
   std::set<std::string> names;  // Several jobs may have the same class.
   for (const auto& [name, known] : record_.jobs)
-    for (const ClassRecall& one : known.classes.recalls)
-      if ((job.empty() || job == name) && deployments_detail::is_only_of(one, boards))
-        names.insert(one.name);
+    if (job.empty() || job == name)
+      for (std::string& one : known.own_classes(boards)) names.insert(std::move(one));
   return {names.begin(), names.end()};
 }
 
 std::map<std::string, std::uint64_t> Deployments::usual_samples(const std::string& job,
                                                                 std::uint64_t settings) const {
   std::map<std::string, std::uint64_t> samples;
-  if (const JobRecord* known = this->job(job); known != nullptr && known->settings == settings)
-    for (const auto& [name, board] : known->boards) samples[name] = board.usual_samples;
+  if (const Reference& reference = history(job).reference; reference.settings == settings)
+    for (const auto& [name, part] : reference.boards) samples[name] = part.usual_samples;
   return samples;
 }
 
-bool Deployments::forget(const std::string& board, const std::string& job) {
-  std::size_t removed = 0;
-  for (auto& [name, known] : record_.jobs) {
-    if (!job.empty() && job != name) continue;
-    // A board that leaves one job has other work. One that leaves all may return with a new card.
-    if (job.empty() && known.boards.contains(board)) known.former.insert(board);
-    removed += known.boards.erase(board) + (job.empty() ? 0 : known.former.erase(board));
-    std::erase_if(known.classes.recalls, [&board](const ClassRecall& one) {
-      return deployments_detail::is_only_of(one, {board});
-    });
-    for (ClassRecall& one : known.classes.recalls)
-      if (one.lists_all_boards()) std::erase(one.boards, board);
+bool Deployments::forget(const ForgetBoard& order) {
+  bool was_known = false;
+  for (const auto& [name, known] : record_.jobs) {
+    if (!order.job.empty() && order.job != name) continue;
+    was_known = was_known || known.boards.contains(order.name) ||
+                (!order.job.empty() && known.former.contains(order.name));
+    note(name, order);
   }
-  return removed > 0;
+  return was_known;
 }
 
-const JobRecord* Deployments::job(const std::string& name) const {
-  const auto found = record_.jobs.find(name);
-  return found == record_.jobs.end() ? nullptr : &found->second;
+const JobHistory& Deployments::history(const std::string& job) const {
+  static const JobHistory kEmpty;
+  const auto found = record_.jobs.find(job);
+  return found == record_.jobs.end() ? kEmpty : found->second;
+}
+
+const BoardModel* Deployments::model_of(const std::string& job, const std::string& board) const {
+  const auto known = record_.boards.find(board);
+  if (known == record_.boards.end()) return nullptr;
+  const auto model = std::ranges::find(known->second.models, job, &BoardModel::job);
+  return model == known->second.models.end() ? nullptr : &*model;
 }
 
 JobSchedule Deployments::schedule(const std::string& job) const {
@@ -265,32 +258,6 @@ void Deployments::set_schedule(const std::string& job, const JobSchedule& schedu
     record_.schedules.erase(job);
 }
 
-std::string Deployments::deployed_run(const std::string& job) const {
-  std::string name;
-  for (const SavedOffer& one : record_.offers)
-    if (one.offer.job == job && one.boards.empty()) name = one.offer.run_name;
-  return name;
-}
-
-bool Deployments::is_rollback(const SavedOffer& offer) const {
-  const JobRecord* known = job(offer.offer.job);
-  if (offer.automatic || known == nullptr) return false;
-  std::string_view name = offer.offer.run_name;
-  const auto number = take_from_text<std::uint64_t>(name);
-  return number && *number < known->good_run;
-}
-
-const SavedOffer* Deployments::rollback_of(const std::string& job, const std::string& board) const {
-  const auto newest = newest_for(board);
-  const auto offer = newest.find(job);
-  const auto known = record_.boards.find(board);
-  if (offer == newest.end() || known == record_.boards.end() || !is_rollback(*offer->second))
-    return nullptr;
-  const bool uses_it =
-      std::ranges::count(known->second.models, offer->second->offer.run, &BoardModel::run) > 0;
-  return uses_it ? offer->second : nullptr;
-}
-
 bool Deployments::has_heard_of(const std::string& job) const {
   return record_.jobs.contains(job) ||
          std::ranges::any_of(record_.boards, [&job](const auto& board) {
@@ -300,38 +267,21 @@ bool Deployments::has_heard_of(const std::string& job) const {
 
 std::vector<std::string> Deployments::boards_ahead(const std::string& job) const {
   std::vector<std::string> names;
-  const JobRecord* known = this->job(job);
-  if (known == nullptr) return names;
+  const JobHistory& known = history(job);
   const auto is_ahead = [&](const BoardModel& model) {
-    return model.job == job && model.offer > known->last_offer;
+    return model.job == job && model.offer > known.last_offer;
   };
   for (const auto& [name, board] : record_.boards)
-    if (known->boards.contains(name) && std::ranges::any_of(board.models, is_ahead))
+    if (known.boards.contains(name) && std::ranges::any_of(board.models, is_ahead))
       names.push_back(name);
   return names;
 }
 
 bool Deployments::applies(const SavedOffer& offer, const std::string& board) const {
-  const auto stays = [&](const BoardModel& model) {
-    if (model.job != offer.offer.job) return false;
-    if (deployments_detail::is_held_back(offer, board, model)) return true;
-    return model.offer > offer.offer.id &&
-           (model.run != RunId{} || model.outcome == OfferOutcome::Private);
-  };
-  const auto known = record_.boards.find(board);
-  return offer.is_for(board) &&
-         (known == record_.boards.end() || std::ranges::none_of(known->second.models, stays));
-}
-
-const SavedOffer* Deployments::held_back(const std::string& job, const std::string& board) const {
-  const SavedOffer* newest = nullptr;
-  for (const SavedOffer& one : record_.offers)
-    if (one.offer.job == job && one.is_for(board)) newest = &one;
-  const auto known = record_.boards.find(board);
-  if (newest == nullptr || known == record_.boards.end()) return nullptr;
-  for (const BoardModel& model : known->second.models)
-    if (model.job == job && deployments_detail::is_held_back(*newest, board, model)) return newest;
-  return nullptr;
+  const BoardModel* model = model_of(offer.offer.job, board);
+  const bool is_past = model != nullptr && model->offer > offer.offer.id &&
+                       (model->run != RunId{} || model->outcome == OfferOutcome::Private);
+  return offer.is_for(board) && !offer.is_held_back(board, model) && !is_past;
 }
 
 const SavedOffer* Deployments::find(std::uint64_t id) const {
@@ -340,19 +290,15 @@ const SavedOffer* Deployments::find(std::uint64_t id) const {
   return found == record_.offers.end() ? nullptr : &*found;
 }
 
-std::map<std::string, const SavedOffer*> Deployments::newest_for(const std::string& board) const {
-  std::map<std::string, const SavedOffer*> newest;
-  for (const SavedOffer& one : record_.offers)
-    if (applies(one, board)) newest[one.offer.job] = &one;
-  return newest;
-}
-
 std::vector<ModelOffer> Deployments::offers_for(const std::string& board) const {
   const auto weight = [this](const SavedOffer& one) {
     return one.offer.review == OfferReview::Declined ? 0 : users(one.offer.run);
   };
+  std::map<std::string, const SavedOffer*> by_job;
+  for (const SavedOffer& one : record_.offers)
+    if (applies(one, board)) by_job[one.offer.job] = &one;
   std::vector<ModelOffer> offers;
-  for (const auto& [job, newest] : newest_for(board)) {
+  for (const auto& [job, newest] : by_job) {
     const SavedOffer* usual = newest;
     for (const SavedOffer& one : record_.offers)
       if (one.offer.job == job && applies(one, board) && weight(one) > weight(*usual)) usual = &one;
@@ -370,10 +316,8 @@ bool Deployments::needs(RunId run) const {
 }
 
 bool Deployments::is_last_of_a_board(const std::string& job, std::uint64_t number) const {
-  const JobRecord* known = this->job(job);
-  return known != nullptr && std::ranges::any_of(known->boards, [number](const auto& board) {
-           return board.second.helped == number;
-         });
+  return std::ranges::any_of(history(job).reference.boards,
+                             [number](const auto& board) { return board.second.helped == number; });
 }
 
 std::vector<std::string> Deployments::boards_heard_last() const {
@@ -448,21 +392,13 @@ void Deployments::rename(const std::string& from, const std::string& to) {
   drop_board(to);
   if (auto entry = record_.boards.extract(from)) record_.boards[to] = std::move(entry.mapped());
   for (SavedOffer& one : record_.offers)
-    for (auto* boards : {&one.boards, &one.odd_boards, &one.declined_by})
-      std::ranges::replace(*boards, from, to);
-  for (auto& [name, known] : record_.jobs) {
-    known.boards.erase(to);
-    if (known.former.erase(from) > 0) known.former.insert(to);
-    if (auto entry = known.boards.extract(from)) known.boards[to] = entry.mapped();
-    std::ranges::replace(known.last.classes.unmeasured, from, to);
-    for (KnownClasses* classes : {&known.classes, &known.last.classes})
-      for (ClassRecall& one : classes->recalls) std::ranges::replace(one.boards, from, to);
-  }
+    for (auto* boards : {&one.boards, &one.odd_boards}) std::ranges::replace(*boards, from, to);
+  for (const auto& [name, known] : record_.jobs) note(name, NameChanged{from, to});
 }
 
 void Deployments::revoke(const std::string& board) {
   ++record_.revocations;
-  forget(board, "");
+  forget({board});
   drop_board(board);
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "coordinator/deployment/task_label.hpp"
-#include "core/base/check.hpp"
+#include "core/base/margins.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
 
@@ -11,31 +11,26 @@ namespace signet {
 
 namespace {
 
-/// Until the job's last run. False if `since` is 0.
-bool has_lasted(std::int64_t since, const JobRecord& job, double days) {
-  // The runs of a weekly timer do not end exactly seven days apart.
-  constexpr double kDayS = 86400, kSlackDays = 0.5, kSlackShare = 0.1;
-  return since != 0 && static_cast<double>(job.last.time - since) >=
-                           (days - std::min(kSlackDays, kSlackShare * days)) * kDayS;
-}
-
 /// After round.withhold_days, half of the boards suffice.
-bool may_lack_boards(const JobRecord& job) {
+bool may_lack_boards(const JobHistory& job) {
   const auto present = std::ranges::count_if(
       job.boards, [](const auto& board) { return board.second.last.attendance.took_part(); });
   const auto& days = job.last.withhold_days;
   return days && is_withheld_for(job, *days) && 2 * present >= std::ssize(job.boards);
 }
 
-bool has_same_label(const JobRecord& job) {
-  return !job.last.classes.recalls.empty() && job.classes.label == job.last.classes.label;
+bool has_same_label(const JobHistory& job) {
+  return !job.last.classes.recalls.empty() && job.reference.classes.label == job.last.classes.label;
 }
 
-std::vector<LostClass> lost_in_last_run(const JobRecord& job) {
+std::vector<LostClass> lost_in_last_run(const JobHistory& job) {
   if (!has_same_label(job)) return {};
-  std::vector<LostClass> lost = lost_classes(job.classes.recalls, job.last.classes.recalls);
-  if (lost.empty() && takes_labels_from_periods(job.classes.label) && job.last.is_of_faults())
-    lost = lost_faults(job.classes.recalls, job.last.classes.recalls, job.last.normal_class);
+  std::vector<LostClass> lost =
+      lost_classes(job.reference.classes.recalls, job.last.classes.recalls);
+  if (lost.empty() && takes_labels_from_periods(job.reference.classes.label) &&
+      job.last.is_of_faults())
+    lost =
+        lost_faults(job.reference.classes.recalls, job.last.classes.recalls, job.last.normal_class);
   for (LostClass& one : lost)
     if (const auto boards = unmeasured_boards(one.earlier, job); !boards.empty())
       one.how = "was not measured, because " + names_text(boards, kBoardsNamed) +
@@ -43,13 +38,49 @@ std::vector<LostClass> lost_in_last_run(const JobRecord& job) {
   return lost;
 }
 
-}  // namespace
-
-bool is_withheld_for(const JobRecord& job, double days) {
-  return has_lasted(job.withheld_since, job, days);
+bool has_worse_loss(const JobHistory& job) {
+  const TrainingLosses &now = job.last.losses, &good = job.reference.losses;
+  const bool is_comparable = job.last.compares_losses &&
+                             job.last.settings == job.reference.settings && now.kind == good.kind;
+  return is_comparable && now.last && good.last &&
+         is_far_higher_loss(*now.last, *good.last, good.first);
 }
 
-std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const JobRecord& job) {
+/// Spoiled rows harm the shared model, and so raise the loss of every board. Those that have them
+/// stand out: their losses have risen at least half as far as any.
+std::vector<std::string> boards_with_worse_loss(const JobHistory& job) {
+  std::map<std::string, double> rises;
+  double most = 0;
+  for (const auto& [name, board] : job.boards) {
+    if (!board.last.train_loss) continue;
+    const double before =
+        job.reference.part_of(name).train_loss.value_or(job.reference.losses.last.value_or(0));
+    most = std::max(most, rises[name] = *board.last.train_loss - before);
+  }
+  std::vector<std::string> names;
+  for (const auto& [name, rise] : rises)
+    if (rise > 0 && 2 * rise >= most) names.push_back(name);
+  return names;
+}
+
+std::vector<std::string> names_of(const std::vector<LostClass>& lost) {
+  std::vector<std::string> names;
+  names.reserve(lost.size());
+  for (const LostClass& one : lost) names.push_back(one.earlier.name);
+  return names;
+}
+
+}  // namespace
+
+bool is_withheld_for(const JobHistory& job, double days) {
+  // The runs of a weekly timer do not end exactly seven days apart.
+  constexpr double kDayS = 86400, kSlackDays = 0.5, kSlackShare = 0.1;
+  const std::int64_t since = job.reference.withheld_since;
+  return since != 0 && static_cast<double>(job.last.time - since) >=
+                           (days - std::min(kSlackDays, kSlackShare * days)) * kDayS;
+}
+
+std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const JobHistory& job) {
   const KnownClasses& last = job.last.classes;
   const auto now = std::ranges::find(last.recalls, earlier.name, &ClassRecall::name);
   if (now == last.recalls.end() || now->recall) return {};
@@ -60,10 +91,8 @@ std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const Job
   return boards;
 }
 
-std::vector<std::string> lost_class_names(const JobRecord& job) {
-  std::vector<std::string> names;
-  for (const LostClass& one : lost_in_last_run(job)) names.push_back(one.earlier.name);
-  return names;
+std::vector<std::string> lost_class_names(const JobHistory& job) {
+  return names_of(lost_in_last_run(job));
 }
 
 std::string losses_text(const std::vector<std::string>& boards,
@@ -75,11 +104,15 @@ std::string losses_text(const std::vector<std::string>& boards,
   return text;
 }
 
-std::string losses_text(const JobRecord& job) {
-  return losses_text(job.lacking_boards(), lost_class_names(job));
+std::string losses_text(const JobHistory& job, const JudgedRun& run) {
+  if (run.standing != Standing::Withheld && run.standing != Standing::NotUseful) return "";
+  if (run.number == job.last.number)
+    return losses_text(job.lacking_boards(), lost_class_names(job));
+  return losses_text(run.lacking, names_of(run.withheld.lost));
 }
 
 std::string Withholding::text() const {
+  if (!recorded.empty()) return recorded;
   std::string without =
       absent.empty() ? "" : "it was trained without " + names_text(absent, kBoardsNamed);
   if (!lost.empty()) {
@@ -95,22 +128,21 @@ std::string Withholding::text() const {
   if (!ahead.empty())
     return "the coordinator does not know the last model of " + names_text(ahead, kBoardsNamed);
   if (loss_has_risen) return "its training loss has risen";
-  return loss_is_worse ? "its training loss is far above that of the last good run" : "";
+  if (!loss_is_worse) return "";
+  return "its training loss is far above that of the last good run" +
+         (worse.empty() ? "" : ", most of all on " + names_text(worse, kBoardsNamed));
 }
 
-Withholding withholding_of(const Deployments& deployments, const std::string& job) {
-  const JobRecord* known = deployments.job(job);
-  SIGNET_CHECK(known != nullptr, "the job has finished a run");
-  const FinishedRun& run = known->last;
+Withholding withholding_of(const JobHistory& job, const std::vector<std::string>& ahead) {
+  const FinishedRun& run = job.last;
   // Boards without held-out samples would take such a model unseen.
   Withholding found{.loss_has_risen = run.loss_has_risen};
-  if (known->good_run == 0) return found;  // The boards have nothing to lose.
-  constexpr double kWeekDays = 7;
-  found.loss_is_worse =
-      known->has_worse_loss() && !has_lasted(known->worse_since, *known, kWeekDays);
-  found.lost = lost_in_last_run(*known);
-  if (run.needs_all && !may_lack_boards(*known)) found.absent = known->lacking_boards();
-  if (has_same_label(*known) || run.needs_all) found.ahead = deployments.boards_ahead(job);
+  if (job.reference.run == 0) return found;  // The boards have nothing to lose.
+  found.loss_is_worse = has_worse_loss(job);
+  if (found.loss_is_worse) found.worse = boards_with_worse_loss(job);
+  found.lost = lost_in_last_run(job);
+  if (run.needs_all && !may_lack_boards(job)) found.absent = job.lacking_boards();
+  if (has_same_label(job) || run.needs_all) found.ahead = ahead;
   return found;
 }
 

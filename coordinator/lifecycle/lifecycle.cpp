@@ -249,9 +249,9 @@ void Lifecycle::fail(Error error) {
     failure.boards[board] =
         is_present(board) ? Attendance() : attendance_of(sizing_->awaited(), board);
   if (sizing_ && sizing_->result()) {
-    const JobRecord* job = deployments_.job(task_->job);
     failure.lacks_faults = sizing_->lacks_faults();
-    failure.awaits_faults = failure.lacks_faults && (job == nullptr || job->good_run == 0) &&
+    failure.awaits_faults = failure.lacks_faults &&
+                            deployments_.history(task_->job).deployed == 0 &&
                             sizing_->boards_with_unused_marks().empty();
   }
   add(std::move(failure));

@@ -33,7 +33,7 @@ BoardWait Lifecycle::board_wait() const {
   for (const auto& [name, job] : deployments_.record().jobs)
     for (const auto& [board, known] : job.boards)
       (name == task_->job ? wait.own : wait.foreign).insert(board);
-  if (const JobRecord* job = deployments_.job(task_->job)) wait.former = job->former;
+  wait.former = deployments_.history(task_->job).former;
   return wait;
 }
 
@@ -57,7 +57,7 @@ bool Lifecycle::has_member(const std::string& board) const {
 /// True once a run of the job has finished. One without a planned end outlasts any absence once it
 /// has begun.
 bool Lifecycle::is_limited() const {
-  return deployments_.job(task_->job) != nullptr &&
+  return deployments_.history(task_->job).has_trained() &&
          !(has_begun() && job_->rate.horizon == Horizon::Open);
 }
 
@@ -122,10 +122,10 @@ void Lifecycle::begin_wait() {
 
 /// Any board may belong to a job that has finished no run.
 void Lifecycle::look_for_far_boards() {
-  const JobRecord* job = deployments_.job(task_->job);
+  const bool has_trained = deployments_.history(task_->job).has_trained();
   std::vector<std::string> far;
   for (const auto& [name, board] : deployments_.record().boards)
-    if (board.is_far && (job == nullptr || invited_.contains(name))) far.push_back(name);
+    if (board.is_far && (!has_trained || invited_.contains(name))) far.push_back(name);
   has_far_boards_ = !far.empty();
   if (far.empty() || !serving_ || job_->round.wait >= kFarReturn) return;
   const std::string needed = std::to_string(static_cast<int>(seconds(kFarReturn)));

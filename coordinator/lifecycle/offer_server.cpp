@@ -80,7 +80,7 @@ bool OfferServer::close_reviews(Instant now, std::int64_t time) {
     if (saved.offer.review != OfferReview::Open ||
         (time - saved.offer.made_s() < kWaitMaxS && awaits_a_board(saved, now)))
       continue;
-    deployments_.close_review(saved.offer.id);
+    deployments_.note(saved.offer.job, ReviewClosed{});
     has_closed = true;
     if (saved.offer.review == OfferReview::Declined)
       actions_.emplace_back(Note{

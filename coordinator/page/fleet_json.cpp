@@ -136,6 +136,7 @@ Json ranked_json(const RankedBoard& one, const ListedRuns& listed, const StatusA
           {"software", board.software},
           {"connected", one.connected},
           {"heard", to_json_value(board.heard)},
+          {"retired_jobs", board.retired_jobs},
           {"failure", one.failure},
           {"problems", names_of(one.problems)},
           {"states", states_json(one, status)},

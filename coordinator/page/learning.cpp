@@ -47,10 +47,10 @@ const char* to_string(Learning learning) {
   return "?";
 }
 
-LearningVerdict learning_of(const std::vector<HistoryPoint>& points) {
+LearningVerdict learning_of(const RoundHistory& history) {
   std::vector<double> losses;
   std::uint64_t rounds = 0;
-  for (const HistoryPoint& point : points) {
+  for (const HistoryPoint& point : history.points()) {
     if (std::isnan(point.train_loss)) continue;
     losses.push_back(point.train_loss);
     rounds += point.count;
@@ -59,11 +59,14 @@ LearningVerdict learning_of(const std::vector<HistoryPoint>& points) {
     return {Learning::Unknown,
             "this needs at least " + std::to_string(kRoundsMin) + " rounds with votes"};
   const auto means = means_of_parts(losses);
-  const double start = means.front(), end = means.back(), before = means[kParts - 2];
+  const double start = history.first_loss(), end = means.back(), before = means[kParts - 2];
   const double best = *std::min_element(means.begin(), means.end());
   const double margin = kNoise * std::abs(start);
   const std::string change = "from " + number(start) + " to " + number(end);
-  if (!(end < start - margin))
+  // The few first rounds scatter more than the mean of a part.
+  const bool has_fallen =
+      end < start - 10 * margin || end < std::min(start, means.front()) - margin;
+  if (!has_fallen)
     return {Learning::Fails,
             "the training loss has not fallen (" + change +
                 "): check the labels, and run `signet agents` to look for problems on the boards"};

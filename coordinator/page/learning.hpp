@@ -23,6 +23,6 @@ struct LearningVerdict {
 
 /// Compares the mean training losses of the first tenth of the rounds, the last tenth, and the one
 /// before it. `points` must be sorted.
-LearningVerdict learning_of(const std::vector<HistoryPoint>& points);
+LearningVerdict learning_of(const RoundHistory& history);
 
 }  // namespace signet

@@ -244,14 +244,20 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
       if (kept == nullptr || kept->time <= run.time) kept = &run;
     };
     keep_newer(last[run.job]);
-    if (run.good) keep_newer(last_good[run.job]);
+    if (run.judged.good) keep_newer(last_good[run.job]);
   }
+  // Where a job has a history, that has the order of its runs.
+  for (const JobHealth& job : snapshot.status.jobs)
+    if (const auto run = std::ranges::find(*snapshot.runs, job.last_run, &RunResult::id);
+        run != snapshot.runs->end())
+      last[job.name] = &*run;
   out.begin("job_last_run_good", "gauge",
             "1 if the job's last run succeeded; 0 if it failed, was withheld or declined, or its "
             "model did not "
             "clearly beat a trivial baseline.");
   for (const auto& [job, run] : last)
-    if (!run->awaits_faults) out.value(run->good ? 1.0 : 0.0, {{"training", job}});
+    if (run->judged.standing != Standing::NothingToLearn)
+      out.value(run->judged.good ? 1.0 : 0.0, {{"training", job}});
   out.begin("job_last_good_run_timestamp_seconds", "gauge", "End of the job's last good run.");
   std::map<std::string_view, std::int64_t> times;
   for (const auto& [job, run] : last_good) times[job] = run->time;

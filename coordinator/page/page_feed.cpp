@@ -30,6 +30,7 @@ void PageFeed::begin_run(std::uint64_t dimension, Instant start) {
   evaluations_.clear();
   evaluation_span_ = 1;
   saved_ = {};
+  earlier_answers_.clear();
   sampler_ = StripSampler(start);
   dimension_ = dimension;
   rounds_ = planned_rounds_ = 0;
@@ -80,7 +81,7 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   made->newest = history_.newest();
   // The loss of a trained model falls by less than it scatters.
   made->learning = made->status.continued.empty()
-                       ? learning_of(made->points)
+                       ? learning_of(history_)
                        : LearningVerdict{Learning::Level, "the run continues the model of run " +
                                                               made->status.continued};
   made->evaluations = evaluations_;
@@ -96,11 +97,16 @@ std::shared_ptr<PageSnapshot> PageFeed::make(const RoundMachine& machine, const 
                    }));
   add_saved(saved_, made->status);
   add_saved(saved_, made->agents);
+  add_earlier_answers(earlier_answers_, made->agents);
   made->has_keys = fleet != nullptr;
   made->rounds_since_start = rounds_;
   made->written = figures.written;
   made->writes_per_day = figures.writes_per_day;
-  if (made->status.ended.empty())
+  // No estimate holds while a round waits for a board that is not there.
+  const bool is_stalled =
+      machine.hold().is_holding() || machine.status(now).expected > 0 ||
+      (!made->status.waiting.empty() && made->status.deadline_s.value_or(0) <= 0);
+  if (made->status.ended.empty() && !is_stalled)
     made->seconds_left = seconds_left(made->newest, made->status.round, made->status.rounds);
   return made;
 }

@@ -50,6 +50,8 @@ class PageFeed {
   void remember(const Evaluated& evaluation);
   /// Results from before a restart, which are shown until there are newer ones.
   void remember(SavedResults results) { saved_ = std::move(results); }
+  /// The boards' answers from before the run was opened again, from which their counts go on.
+  void count_from(std::vector<BoardResult> boards) { earlier_answers_ = std::move(boards); }
 
   void add(const RoundReport& report);
   /// True if show() should be called in this turn.
@@ -87,6 +89,7 @@ class PageFeed {
   std::vector<Evaluated> evaluations_;
   std::uint64_t evaluation_span_ = 1;  // of rounds, with at most one evaluation besides the last
   SavedResults saved_;
+  std::vector<BoardResult> earlier_answers_;
   SharedRuns runs_;
   std::function<std::vector<BoardModelsAnswer>()> models_;
   std::function<void(StatusAnswer&)> complete_;

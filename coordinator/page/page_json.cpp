@@ -120,7 +120,7 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
        {"snapshot", s.is_final ? Json(nullptr) : Json(s.number)},
        {"planned_rounds", s.planned_rounds},
        {"problems", to_json_value(problems_in_run(s.status, s.agents))},
-       {"good", is_good_run(s.status)},
+       {"good", s.status.judged.good},
        {"download", download ? download->path : std::string()},
        {"model_use", to_string(s.status.model_use)},
        {"earlier", context.earlier},

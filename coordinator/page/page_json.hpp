@@ -22,7 +22,7 @@ struct PageContext {
 ///   has_keys, address, runs (their number), boards {name, state and mood (see
 ///   condition_in_run()), votes, agreement, accuracy, loss, mean_error, held_out, loses_to_trivial,
 ///   remark}, rounds and newest {round, last, count, loss, rate, margin, voters, abstained,
-///   refused, elapsed_s}, evaluations {round, accuracy, loss}, good (see is_good_run()), download
+///   refused, elapsed_s}, evaluations {round, accuracy, loss}, good (see is_good()), download
 ///   (the path of model_download(), or ""), and those of `context`
 /// Boards, rounds and evaluations are columns: arrays of equal length.
 std::string run_json(const PageSnapshot& snapshot, const PageContext& context = {});

@@ -32,6 +32,9 @@ HistoryPoint joined(const HistoryPoint& a, const HistoryPoint& b) {
 }  // namespace
 
 void RoundHistory::add(const RoundFigures& f) {
+  constexpr std::uint32_t kFirstRounds = 10;
+  if (first_losses_ < kFirstRounds && !std::isnan(f.train_loss))
+    first_loss_ += (f.train_loss - first_loss_) / ++first_losses_;
   const HistoryPoint one{
       f.round.value,    1,           f.rate,    f.train_loss, f.margin, f.elapsed_s,
       double(f.voters), f.abstained, f.refused, f.round.value};

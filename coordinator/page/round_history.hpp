@@ -41,6 +41,8 @@ class RoundHistory {
 
   const std::vector<HistoryPoint>& points() const { return points_; }
   std::vector<HistoryPoint> newest() const;  ///< one point per round, in order
+  /// The mean training loss of the first ten rounds with votes; 0 without any.
+  double first_loss() const { return first_loss_; }
 
  private:
   bool same_span(const HistoryPoint& a, const HistoryPoint& b) const {
@@ -48,6 +50,8 @@ class RoundHistory {
   }
   void append(const HistoryPoint& point);
 
+  double first_loss_ = 0;
+  std::uint32_t first_losses_ = 0;
   std::vector<HistoryPoint> points_;
   std::vector<HistoryPoint> newest_;  // a ring buffer
   std::size_t oldest_ = 0;            // index in newest_ if it is full

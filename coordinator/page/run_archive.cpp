@@ -25,11 +25,10 @@ const RunResult* listed_run(const PageSnapshot& snapshot, const std::string& id)
   return found == snapshot.runs->end() ? nullptr : &*found;
 }
 
-/// Changes when the run is trained further, is deployed, or its model has reached the boards.
+/// Changes when the run is trained further, or its model has reached the boards.
 std::string version_of(const RunResult& run) {
   return run.id + "/" + run.run + "/" + to_string(run.state) + "/" + std::to_string(run.round) +
-         "/" + std::to_string(run.time) + "/" + std::to_string(run.traffic.total()) + "/" +
-         run.withheld;
+         "/" + std::to_string(run.time) + "/" + std::to_string(run.traffic.total());
 }
 
 /// For a run that has no readable state file.
@@ -126,6 +125,7 @@ Result<SharedPageSnapshot> RunArchive::read(const SharedPageSnapshot& now, const
   run->number = now->number;
   run->is_final = now->is_final;
   run->runs = now->runs;
+  run->status.judged = listed->judged;
   run->status.jobs = now->status.jobs;
   run->status.serving = now->status.serving;
   return SharedPageSnapshot(std::move(run));

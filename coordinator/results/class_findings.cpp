@@ -136,19 +136,22 @@ std::string remedy_for_fault(const Job& job) {
                "learned as normal, and check that an input shows the fault.";
 }
 
+/// A model that has learned nothing finds marked rows about as often as it names normal ones.
+bool is_unlearned(const Finding& fault, const FalseAlarms& alarms) {
+  return fault.recall < kMostlyMissed && fault.recall <= 2 * alarms.in_1000.value_or(0) / 1000;
+}
+
 /// A good model has a low recall if most marked rows are healthy, so those causes come first.
 void warn_of_missed_faults(const Job& job, const std::vector<Finding>& faults,
                            std::uint64_t largest, Quality& quality) {
   constexpr std::size_t kNamedMax = 4;
-  // A model that has learned nothing finds marked rows about as often as it names normal ones.
-  const double chance = 2 * quality.false_alarms.in_1000.value_or(0) / 1000;
   std::vector<std::string> unlearned, shares;
   bool advises_balancing = false;
   for (const Finding& one : faults) {
     if (one.recall >= kMostlyMissed) continue;
     advises_balancing = advises_balancing ||
                         (is_rare(one.evaluated, largest) && gains_by_balancing(job, one, largest));
-    if (one.recall <= chance)
+    if (is_unlearned(one, quality.false_alarms))
       unlearned.push_back(one.name);
     else
       shares.push_back(percent_text(one.recall) + " of the rows marked '" + one.name + "'");
@@ -188,6 +191,17 @@ void warn_of_unmeasured_faults(const Job& job, const Coverage& model,
 }
 
 }  // namespace class_findings_detail
+
+bool finds_no_fault(const Job& job, const Coverage& model) {
+  using namespace class_findings_detail;
+  if (!is_of_faults(job.data)) return false;
+  std::vector<Finding> faults = findings_of(model);
+  const std::string normal = printable(job.data.normal_class);
+  std::erase_if(faults, [&normal](const Finding& one) { return one.name == normal; });
+  const FalseAlarms alarms = false_alarms_of(job, model);
+  return !faults.empty() &&
+         std::ranges::all_of(faults, [&](const Finding& one) { return is_unlearned(one, alarms); });
+}
 
 void add_new_classes(const Job& job, const KnownClasses& earlier, const Coverage& model,
                      Quality& quality) {

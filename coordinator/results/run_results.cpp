@@ -407,7 +407,8 @@ std::string RunResults::offered_model() const {
 ModelOutcome RunResults::outcome() const {
   if (stage_ != Stage::Over || ending_.how != StoredEnding::How::Done) return ModelOutcome::None;
   const Quality result = quality();
-  if (!watch_.may_offer(result, margin_for(result))) return ModelOutcome::NotUseful;
+  const bool is_blind = result.weakest.recall && finds_no_fault(machine_.job(), chosen().coverage);
+  if (is_blind || !watch_.may_offer(result, margin_for(result))) return ModelOutcome::NotUseful;
   return result.loss_has_risen && !result.score.known() ? ModelOutcome::LossHasRisen
                                                         : ModelOutcome::Useful;
 }

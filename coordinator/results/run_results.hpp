@@ -12,7 +12,7 @@
 
 #include "coordinator/control/saved_quality.hpp"
 #include "coordinator/control/states.hpp"
-#include "coordinator/deployment/deployments.hpp"
+#include "coordinator/deployment/history.hpp"
 #include "coordinator/model/evaluator.hpp"
 #include "coordinator/results/export_queue.hpp"
 #include "coordinator/results/exported_model.hpp"

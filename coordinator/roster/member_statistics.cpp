@@ -1,6 +1,7 @@
 #include "coordinator/roster/member_statistics.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace signet {
@@ -70,6 +71,11 @@ void MemberStatistics::restore_voted_rounds(std::uint64_t rounds, RoundId until)
 
 void MemberStatistics::on_mismatch(double share) {
   mismatch_ += (share - mismatch_) * (votes_ > 1 ? member_statistics_detail::kSmoothing : 1.0);
+}
+
+void MemberStatistics::on_loss(double loss) {
+  if (std::isfinite(loss))
+    loss_ = std::lerp(loss_.value_or(loss), loss, member_statistics_detail::kSmoothing);
 }
 
 void MemberStatistics::on_resync() {

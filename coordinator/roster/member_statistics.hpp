@@ -3,6 +3,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "core/base/ids.hpp"
@@ -80,6 +81,10 @@ class MemberStatistics {
   void on_mismatch(double share);
   /// The same, for runs in which honest boards mostly agree.
   void on_dissent(RoundId round, double share) { dissent_.add(round, share); }
+  /// The training loss of its last vote.
+  void on_loss(double loss);
+  /// Smoothed.
+  std::optional<double> loss() const { return loss_; }
   std::uint64_t voted_rounds() const { return voted_rounds_; }
   /// The round after the last of them.
   RoundId voted_until() const { return voted_until_; }
@@ -117,6 +122,7 @@ class MemberStatistics {
   std::uint64_t voted_rounds_ = 0;
   RoundId voted_until_;
   double mismatch_ = 0;
+  std::optional<double> loss_;
   Dissent dissent_;
 
   std::uint64_t fetched_ = 0, resyncs_ = 0;

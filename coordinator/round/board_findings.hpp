@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "coordinator/round/attendance.hpp"
 
@@ -16,6 +17,7 @@ struct BoardFindings {
   bool dropped_out = false;       ///< it has joined the run, but has not taken part
   bool loses_to_trivial = false;  ///< on the samples that it holds out
   std::uint64_t slow_rows = 0;  ///< left out, because they are further apart than data.row_interval
+  std::optional<double> train_loss = {};  ///< of its last votes; none in a private job
 
   bool operator==(const BoardFindings&) const = default;
 };
@@ -32,6 +34,7 @@ void each_board_finding(Findings& f, Visit&& visit) {
   visit.later("hindrance", f.attendance.hindrance);
   visit.later("slow_rows", f.slow_rows);
   visit.later("loses_to_trivial", f.loses_to_trivial);
+  visit.later("train_loss", f.train_loss);
 }
 
 }  // namespace signet

@@ -178,16 +178,18 @@ Status RunFolders::save_no_faults(std::uint64_t number, const std::string& why) 
   return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
 }
 
-Status RunFolders::save_withheld(std::uint64_t number, const std::string& why) const {
-  const std::string path = folder(number) + run_folders_detail::kWithheld;
-  return why.empty() ? remove_file(path) : write_file_atomically(path, view_bytes(why));
-}
-
-std::string RunFolders::withheld_in(const std::string& folder) {
-  const std::string path = folder + run_folders_detail::kWithheld;
-  if (!exists(path) || !is_run_folder(folder)) return "";
-  const auto why = read_file(path);
-  return why ? to_text(*why) : why.error().message;
+std::string RunFolders::why_not_offered(std::uint64_t number) const {
+  // Releases up to 0.12 wrote this file.
+  if (const std::string path = folder(number) + run_folders_detail::kWithheld; exists(path)) {
+    const auto why = read_file(path);
+    return why ? to_text(*why) : why.error().message;
+  }
+  if (exists(offered_file(number))) return "";
+  const auto all = numbers();
+  const bool follows_an_offer = all && std::ranges::any_of(*all, [&](std::uint64_t other) {
+                                  return other < number && exists(offered_file(other));
+                                });
+  return follows_an_offer ? "the coordinator has no record of an offer of its model" : "";
 }
 
 Result<std::vector<std::uint64_t>> RunFolders::unfinished() const {
@@ -228,6 +230,8 @@ Result<SavedRun> RunFolders::read(std::uint64_t number) const {
   }
   run.result = with_figures({run.status.id}, run.status, {});
   run.result.awaits_faults = no_faults && !failure;
+  if (run.result.awaits_faults) run.result.judged.standing = Standing::NothingToLearn;
+  run.status.judged = run.result.judged;
   run.result.failed_without_faults = no_faults && failure;
   run.result.time = last_change(folder(number));
   run.result.settings = canonical_text(*job);

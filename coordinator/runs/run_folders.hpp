@@ -50,9 +50,8 @@ class RunFolders {
   Status save_failure(std::uint64_t number, const std::string& why) const;
   /// The same for a run that has found no marked fault. Unless it also has a failure, it is done.
   Status save_no_faults(std::uint64_t number, const std::string& why) const;
-  /// See StatusAnswer::withheld. Reading returns "" for a folder that is no run's.
-  Status save_withheld(std::uint64_t number, const std::string& why) const;
-  static std::string withheld_in(const std::string& folder);
+  /// Why a run that no history has was not offered; "" if it was, or if its release made no offers.
+  std::string why_not_offered(std::uint64_t number) const;
 
   /// The runs to continue after a restart, in this order.
   Result<std::vector<std::uint64_t>> unfinished() const;

@@ -21,19 +21,19 @@ Result<std::string> offered_model_file(const StatusAnswer& status) {
 KnownClasses classes_of(const SavedRun& run) {
   const auto job = parse_stored_job(run.result.settings, run.result.state_file);
   if (!job) return {};  // offer_of() reports it.
-  const bool is_earlier = !run.status.best_model.empty() &&
-                          run.status.offered_model == run.status.best_model &&
-                          !run.best.classes.empty();
-  const Coverage& model = is_earlier ? run.best : run.last;
+  const StatusAnswer& status = run.status;
+  const bool is_earlier = status.quality.is_earlier ||
+                          (!status.best_model.empty() && status.offered_model == status.best_model);
+  const Coverage& model = is_earlier && !run.best.classes.empty() ? run.best : run.last;
   return {.label = task_label(job->data), .recalls = model.classes, .unmeasured = model.unmeasured};
 }
 
-Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
+Result<OfferAndFile> offer_of(const SavedRun& run, const std::string& copy) {
   const StatusAnswer& status = run.status;
   const auto best = offered_model_file(status);
-  if (!best) return best.error();
-  const std::string& path = *best;
-  const auto file = read_file(path);
+  if (!best && !exists(copy)) return best.error();
+  const std::string& path = best ? *best : copy;
+  auto file = read_file(path);
   if (!file) return file.error();
   if (file->size() > kOfferedBytesMax)
     return Error{ErrorKind::Full, path + ": is larger than 1 GiB; copy it to the boards by hand"};
@@ -43,15 +43,14 @@ Result<SavedOffer> offer_of(const SavedRun& run, const std::string& copy) {
       0, status.job, parse_run_id(status.run), status.id, digest(ByteView(*file)), file->size()};
   for (const TensorView& tensor : *tensors)
     if (tensor.name == kBackboneTensor) offer.backbone_bytes = tensor.data.size();
-  if (const Status copied = copy.empty() ? Status() : write_file_atomically(copy, *file); !copied)
-    return copied.error();
   auto job = parse_stored_job(run.result.settings, run.result.state_file);
   if (!job) return job.error();
   // A board may compare any model of such a job with its own.
   if (job->evaluate.holdout || takes_labels_from_periods(job->data))
     offer.review = OfferReview::Open;
   if (external_parameters(job->model) > 0) offer.first_loss = status.quality.start_train_loss;
-  return SavedOffer{offer, copy.empty() ? path : copy, text_for_offer(*std::move(job))};
+  return OfferAndFile{{offer, copy.empty() ? path : copy, text_for_offer(*std::move(job))},
+                      *std::move(file)};
 }
 
 Result<DeploymentRecord> load_deployments(const std::string& folder) {

@@ -92,7 +92,7 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
   status->id = id_of_run(state_file);
   for (std::string* path : {&status->model, &status->best_model, &status->offered_model})
     *path = find_model(state_file, *path, status->run);
-  status->withheld = RunFolders::withheld_in(folder_of(state_file));
+  status->judged = own_standing(*status);
   RunResult result = with_figures({status->id}, *status, *agents);
   result.continued = status->continued = continued_run(folder_of(state_file), (*header)->job_text);
   result.time = results->time > 0 ? results->time : last_change(state_file);

@@ -101,8 +101,8 @@ struct VoteTerms {
 /// Increases with each release. A release works with the one before it, so a coordinator refuses
 /// agents below kJobVersionOldest. New keys of jobs need no version: an agent declines a job with a
 /// key that it does not know.
-inline constexpr std::uint16_t kJobVersion = 10, kJobVersionOldest = 9;
-inline constexpr const char* kReleaseOldest = "0.11";  ///< the one that sends kJobVersionOldest
+inline constexpr std::uint16_t kJobVersion = 11, kJobVersionOldest = 10;
+inline constexpr const char* kReleaseOldest = "0.12";  ///< the one that sends kJobVersionOldest
 
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;

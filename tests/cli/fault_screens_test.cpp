@@ -88,6 +88,15 @@ TEST_CASE("a terminal names the board with the most false alarms", "[cli]") {
                       {"false alarms 27 of 3,240", "east: 25.0 in 1,000"}) == "");
 }
 
+TEST_CASE("a list of runs has the weakest recall beside the false alarms", "[cli]") {
+  StatusAnswer status = status_with(0);
+  status.quality.weakest.recall = 0;
+  const std::vector runs{with_figures({"2"}, status, {})};
+  for (const TextLayout layout : {TextLayout(), kTerminal})
+    for (const std::string& text : {runs_table(runs, layout), comparison_table(runs, layout)})
+      CHECK(words_missing(text, {"false alarms 0 of 3,240, recall 0 %"}) == "");
+}
+
 TEST_CASE("pipes keep the rows and columns of a job for faults", "[cli]") {
   const StatusAnswer status = status_with(0);
   const std::vector runs{with_figures({"2"}, status, {})};

@@ -39,7 +39,16 @@ inline void check_nothing_is_lost(const Json& now, const Json& before,
 /// Deployments of version 1 have each board of a job as a number and under "board_details", where
 /// four findings have other places than now.
 inline void check_deployments_are_whole(const std::string& text) {
-  const Json now = parse_json(deployments_text(value_of(read_deployments(text))));
+  Json now = parse_json(deployments_text(value_of(read_deployments(text))));
+  // Version 3 has the figures of the last good run apart.
+  for (Json& job : now["jobs"]) {
+    Json reference = job["reference"];
+    for (const auto& [name, part] : reference["boards"].items()) job["boards"][name].update(part);
+    reference.erase("boards");
+    reference["good_run"] = Json(reference["run"]);
+    reference["good_time"] = Json(reference["time"]);
+    job.update(reference);
+  }
   Json before = parse_json(text);
   REQUIRE(before["version"] == 1);
   before.erase("version");

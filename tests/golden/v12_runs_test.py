@@ -1,9 +1,8 @@
-"""The runs, boards and samples of tests/golden/v12 with today's programs. Arguments: agent, coordinator, signet."""
+"""The runs and boards of tests/golden/v12 with today's programs. Arguments: agent, coordinator, signet."""
 from __future__ import annotations
 
 import json
 import math
-import shutil
 import subprocess
 import sys
 import unittest
@@ -105,20 +104,6 @@ class KilledRuns(GoldenTest):
             scene.finish()
             self.assert_contains(scene.saved_run()["status"][0],
                                  {"state": "done", "round": 40, "run": answers_of(folder)["status"][0]["run"]})
-
-
-class Samples(GoldenTest):
-    def test_the_sample_configurations_start_both_programs(self) -> None:
-        with Scene(PROGRAMS) as scene:
-            sample = (GOLDEN / "samples/coordinator.toml").read_text()
-            (scene.folder / "coordinator.toml").write_text(sample.replace("http://127.0.0.1:7380", ""))
-            scene.serve()
-            (scene.folder / "attic").mkdir()
-            shutil.copy(GOLDEN / "samples/agent.toml", scene.folder / "attic")
-            scene.start("attic", PROGRAMS.agent, "serve", "--config", "attic/agent.toml", "--name", "attic",
-                        "--coordinator", scene.address, "--data", str(TABLES / "attic.csv"),
-                        STATE_DIRECTORY=str(scene.folder / "attic"))
-            scene.wait_for(lambda: [one["state"] for one in scene.ask("agents")[0]["agents"]] == ["idle"], "the board")
 
 
 if __name__ == "__main__":

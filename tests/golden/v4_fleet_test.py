@@ -47,7 +47,7 @@ class Coordinator(GoldenTest):
         with fleet() as scene:
             serve_with_keys(scene)
             self.assert_contains(scene.ask("status")[0]["jobs"][0],
-                                 {"name": "power", "good_run": "4", "missing": ["attic"]})
+                                 {"name": "power", "good_run": "3", "missing": ["attic"]})
 
     def test_a_board_that_was_offline_gets_the_deployed_model(self) -> None:
         with fleet() as scene:

@@ -578,6 +578,7 @@ class Retraining(FleetCase):
         self.train()
         self.fleet.coordinator.stop(signal.SIGKILL)
         write(self.fleet.path("signet.deployments"), "{")
+        self.assertIn("is damaged", self.fleet.signet("runs").stderr)
         self.fleet.serve()
         self.assertIn("`signet deploy` to offer a model again", self.fleet.coordinator.text())
         self.assertEqual(self.await_state("a", "current")["id"], "1")

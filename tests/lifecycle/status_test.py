@@ -193,7 +193,7 @@ class Terminal(FleetCase):
 
         mark(300, 380)  # a wrong time
         said = self.train(job, code=USELESS)
-        self.assertRegex(said, r"(?s)has not learned 'clog'.*fell from a recall of \d+ % to 0 %.*Unmarked faults")
+        self.assertRegex(said, r"(?s)has not learned 'clog'.*run 2 gave no useful model.*Unmarked faults")
 
 
 if __name__ == "__main__":

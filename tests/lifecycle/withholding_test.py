@@ -37,8 +37,7 @@ class Withholding(FleetCase):
         self.fleet.ask("deploy", "2")
         self.fleet.decisions()
         self.assertEqual([(one["problem"], one["boards"]) for one in self.health()["problems"]],
-                         [("bad_run", []), ("absent", ["c"]), ("not_in_model", ["c"]), ("worse_night", ["b"]),
-                          ("declined", ["a"])])
+                         [("bad_run", []), ("absent", ["c"]), ("worse_night", ["b"]), ("declined", ["a"])])
         self.fleet.ask("forget", "c")
         write(self.fleet.log("b"), rows(1500, "b"))
         self.train(ALL)

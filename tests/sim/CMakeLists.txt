@@ -6,7 +6,8 @@ signet_add_tests(sim SOURCES fleet_faults_test.cpp fleet_run_test.cpp learning_t
   slow_link_test.cpp
   LINK signet_faulty_fleet signet_crash_disk signet::simulation)
 
-signet_add_tests(weeks SOURCES weeks_fleet.cpp weeks_test.cpp LINK signet::agent_offers signet::lifecycle signet::simulation)
+signet_add_tests(weeks SOURCES weeks_fleet.cpp weeks_history.cpp weeks_test.cpp
+  LINK signet::agent_offers signet::control signet::lifecycle signet::simulation)
 
 add_library(signet_sim_main OBJECT main.cpp)
 target_link_libraries(signet_sim_main

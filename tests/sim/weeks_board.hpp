@@ -1,6 +1,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -23,7 +24,7 @@ inline Message decoded(const Frames& frames) {
   return *decode(std::vector<ByteView>(frames.begin(), frames.end()));
 }
 
-/// An agent that serves, with its real state machines. It takes each model that it fetches.
+/// An agent that serves, with its real state machines.
 class Board {
  public:
   Board(std::string own_name, std::set<std::string> own_jobs)
@@ -35,6 +36,9 @@ class Board {
   std::deque<Frames> inbox, outbox;
   Instant off_since = kNever;
   Pace pace = Pace::Full;
+  /// Its decision on an offer, given its last one of that job.
+  std::function<BoardModel(const ModelOffer&, const BoardModel&)> decide;
+  Instant busy_until{};  ///< it decides nothing before then
 
   bool is_on() const { return session_ != nullptr; }
   void switch_on(Instant now) {
@@ -72,7 +76,8 @@ class Board {
                                      : step(now, Arrived{decoded(frames)});
     if (now >= session_->deadline()) step(now, TimePassed{});
     if (session_->ended()) begin_session(now);
-    if (const auto fetched = client_.take_fetched()) take(fetched->offer);
+    if (const auto fetched = now >= busy_until ? client_.take_fetched() : std::nullopt)
+      take(fetched->offer);
     if (const auto request = has_offers_ ? client_.next_request(now) : std::nullopt)
       send({encode_model_message(*request)});
   }
@@ -119,7 +124,8 @@ class Board {
   void take(const ModelOffer& offer) {
     if (offer.id < offer_in_use(offer.job))
       FAIL(name << " is rolled back to run " << offer.run_name);
-    client_.decide({offer.job, offer.id, OfferOutcome::Taken, "", offer.run, offer.run_name});
+    const auto last = client_.decisions().find(offer.job);
+    client_.decide(decide(offer, last == client_.decisions().end() ? BoardModel() : last->second));
     report(0);
   }
   void report(std::uint64_t known_digest) {

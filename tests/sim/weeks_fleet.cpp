@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "coordinator/deployment/withholding.hpp"
 #include "coordinator/round/admission/agents_job.hpp"
 #include "coordinator/store/persistence.hpp"
 
@@ -31,7 +30,14 @@ stop.rounds = 20)",
 Fleet::Fleet() {
   for (const char* name : {"ada", "bob", "cy"}) boards.emplace_back(name, Names{"pumps", "crowd"});
   for (const char* name : {"di", "eve"}) boards.emplace_back(name, Names{"rooms", "crowd"});
-  for (Board& board : boards) board.switch_on(now_);
+  for (Board& board : boards) {
+    board.decide = [this, &board](const ModelOffer& offer, const BoardModel& in_use) {
+      BoardModel next = referee.decision(board.name, offer, in_use);
+      referee.check_step(board.name, in_use, next);
+      return next;
+    };
+    board.switch_on(now_);
+  }
   restart();
   pass(seconds(2));
 }
@@ -80,9 +86,7 @@ void Fleet::stop_run() {
 }
 
 void Fleet::forget(const std::string& board) {
-  for (auto& [job, names] : job_boards_) names.erase(board);
-  pumps_in_model_.erase(board);
-  process_->deployments.forget(board, "");
+  referee.forget(board, process_->deployments);
   saved_ = deployments().record();
   dispatch(BoardReleased{board});
 }
@@ -94,7 +98,20 @@ void Fleet::restore(DeploymentRecord backup) {
 }
 
 void Fleet::delete_run(std::uint64_t number) {
-  process_->deployments.withdraw(std::to_string(number));
+  if (const auto& task = life().task(); task && task->number == number) return;
+  referee.delete_run(number, process_->deployments);
+  save_deployments();
+}
+
+void Fleet::deploy(const DeployRun& order) {
+  if (const auto& task = life().task(); task && task->number == order.number) return;
+  for (const std::string& board : order.boards)
+    if (!deployments().record().boards.contains(board)) return;
+  referee.deploy(order, process_->deployments, time());
+  save_deployments();
+}
+
+void Fleet::save_deployments() {
   saved_ = deployments().record();
   process_->offers.announce();
   send_offers();
@@ -114,6 +131,8 @@ void Fleet::turn() {
   for (Board& board : boards)
     for (const Frames& frames : std::exchange(board.outbox, {}))
       if (!board.peer.empty()) receive(board, frames);
+  if (process_->offers.close_reviews(now_, time())) saved_ = deployments().record();
+  send_offers();
   if (process_->trains && now_ >= process_->machine->deadline()) step_run(TimePassed{});
   life().tick(now_);
   advance();
@@ -142,8 +161,7 @@ void Fleet::dispatch(const CoordinatorEvent& event) {
   const bool is_for_run = life().receive(now_, event);
   const auto* message = std::get_if<PeerMessage>(&event);
   if (const auto* hello = message != nullptr ? std::get_if<Hello>(&message->message) : nullptr)
-    process_->offers.greet(message->peer, message->name, *hello,
-                           now_.time_since_epoch() / seconds(1));
+    process_->offers.greet(message->peer, message->name, *hello, time());
   send_offers();
   if (is_for_run) step_run(event);
   advance();
@@ -271,27 +289,15 @@ void Fleet::step_run(const CoordinatorEvent& event) {
 void Fleet::offer() {
   if (run().end == RunRecord::End::Failed) return life().offered("");
   if (disk_is_full) return life().offered(run().why = "full");
-  const std::uint64_t number = process_->number;
-  const std::string& job = run().job.name;
-  const std::int64_t time = now_.time_since_epoch() / seconds(1);
   const RoundSpec& round = run().job.round;
-  const RunAttendance ended{job,
-                            {number, time, {}, round.offer_needs_all, round.withhold_days},
-                            run().attendance,
-                            run().boards};
-  process_->deployments.add_run(ended, false);
-  const bool is_withheld = withholding_of(deployments(), job).holds();
-  if (round.offer_needs_all) check_withholding(ended, is_withheld);
-  if (!is_withheld &&
-      process_->deployments.add(
-          {{0, job, RunId{number}, std::to_string(number), number, 10}, "", "", {}, true}, time)) {
-    process_->deployments.add_run(ended, true);
-    job_boards_[job].insert(run().boards.begin(), run().boards.end());
-  }
-  saved_ = deployments().record();
-  run().end = is_withheld ? RunRecord::End::Withheld : RunRecord::End::Offered;
-  process_->offers.announce();
-  send_offers();
+  const Standing standing =
+      referee.end_run({run().job.name,
+                       {process_->number, time(), {}, round.offer_needs_all, round.withhold_days},
+                       run().attendance,
+                       run().boards},
+                      process_->deployments);
+  run().end = standing == Standing::Withheld ? RunRecord::End::Withheld : RunRecord::End::Offered;
+  save_deployments();
   life().offered("");
 }
 
@@ -299,12 +305,12 @@ void Fleet::offer() {
 
 void Fleet::check_beginning() {
   const Roster& roster = process_->machine->roster();
-  const auto own = job_boards_.find(run().job.name);
-  const bool takes_half = own != job_boards_.end() && !own->second.empty() && own->first == "pumps";
-  if (roster.ready_count() < (takes_half ? (own->second.size() + 1) / 2 : run().job.round.agents))
+  const auto& own = deployments().history(run().job.name).boards;
+  const bool takes_half = !own.empty() && run().job.name == "pumps";
+  if (roster.ready_count() < (takes_half ? (own.size() + 1) / 2 : run().job.round.agents))
     FAIL("run " << process_->number << " begins with too few boards");
-  if (own == job_boards_.end() || run().open_for >= kWait - 2 * kStep) return;
-  for (const std::string& board : own->second)
+  if (run().open_for >= kWait - 2 * kStep) return;
+  for (const auto& [board, known] : own)
     if (!roster.members().contains(board) || !roster.members().at(board).live())
       FAIL("run " << process_->number << " has not waited for " << board);
 }
@@ -319,31 +325,18 @@ void Fleet::check_attendance() {
   }
 }
 
-void Fleet::check_withholding(const RunAttendance& ended, bool is_withheld) {
-  Names present;
-  for (const auto& [name, board] : ended.boards)
-    if (board.attendance.took_part()) present.insert(name);
-  const Names& own = job_boards_[ended.job];
-  const auto own_present =
-      std::ranges::count_if(own, [&](const auto& one) { return present.contains(one); });
-  pumps_withheld_since_ = std::min(pumps_withheld_since_, now_);
-  const bool may_lose =
-      now_ - pumps_withheld_since_ > std::chrono::hours(6) && 2 * own_present >= std::ssize(own);
-  REQUIRE(is_withheld == (!std::ranges::includes(present, pumps_in_model_) && !may_lose));
-  if (is_withheld) return;
-  pumps_in_model_ = present;
-  pumps_withheld_since_ = kNever;
-}
-
 void Fleet::fail_run(const std::string& why) {
   run().end = RunRecord::End::Failed;
   run().why = why;
+  referee.fail_run(run().job.name, process_->number, time(), process_->deployments);
+  saved_ = deployments().record();
+  const JobHistory& history = deployments().history(run().job.name);
   if (why.starts_with("no board can take part")) return;
-  if (!job_boards_.contains(run().job.name)) FAIL("a first run fails: " << why);
+  if (!history.has_trained()) FAIL("a first run fails: " << why);
   if (run().open_for < kWait - 2 * kStep)
     FAIL("run " << process_->number << " fails early: " << why);
   for (const Board& board : boards) {
-    const bool is_own = job_boards_.at(run().job.name).contains(board.name);
+    const bool is_own = history.boards.contains(board.name);
     const bool is_named = why.find("'" + board.name + "'") != std::string::npos;
     if (is_named ? !is_own : is_own && board.off_since < now_ - seconds(15))
       FAIL(board.name << " is misjudged: " << why);
@@ -365,7 +358,8 @@ void Fleet::check_waits() {
     stalled_for_ = {};  // A pause ends by itself.
     return;
   }
-  if (job_boards_.contains(task->job)) FAIL("retraining " << task->number << " waits without end");
+  if (deployments().history(task->job).has_trained())
+    FAIL("retraining " << task->number << " waits without end");
   if (!life().postponed().empty()) FAIL("run " << task->number << " blocks a postponed one");
 }
 

@@ -8,10 +8,10 @@
 #include "coordinator/round/round_machine.hpp"
 #include "coordinator/store/memory_store.hpp"
 #include "tests/sim/weeks_board.hpp"
+#include "tests/sim/weeks_history.hpp"
 
 namespace signet::weeks {
 
-using Names = std::set<std::string>;
 using std::chrono::seconds;
 
 inline constexpr Duration kStep = std::chrono::milliseconds(200), kWait = seconds(60);
@@ -39,6 +39,7 @@ class Fleet {
  public:
   Fleet();
 
+  Referee referee;
   std::vector<Board> boards;
   std::map<std::uint64_t, RunRecord> runs;
   std::deque<std::string> waiting_starts;  ///< the jobs of `signet start --wait`
@@ -58,6 +59,11 @@ class Fleet {
   /// Replaces the saved offers and reports by earlier ones, and restarts.
   void restore(DeploymentRecord backup);
   void delete_run(std::uint64_t number);
+  void deploy(const DeployRun& order);
+  void check_histories() { referee.check(deployments(), process_->connections, now_); }
+  JobHealth health(const std::string& job) const {
+    return referee.health(job, deployments(), process_->connections, now_);
+  }
 
   Instant now() const { return now_; }
   Lifecycle& life() { return process_->life; }
@@ -94,10 +100,11 @@ class Fleet {
   void open_machine();
   void step_run(const CoordinatorEvent& event);
   void offer();
+  void save_deployments();
+  std::int64_t time() const { return now_.time_since_epoch() / seconds(1); }
   void fail_run(const std::string& why);
   void check_beginning();
   void check_attendance();
-  void check_withholding(const RunAttendance& ended, bool is_withheld);
   void check_waits();
   RunRecord& run() { return runs.at(process_->number); }
 
@@ -105,9 +112,6 @@ class Fleet {
   std::uint64_t connections_ = 0;
   std::vector<std::uint64_t> unfinished_;
   DeploymentRecord saved_;
-  std::map<std::string, Names> job_boards_;  // by the checks' own count
-  Names pumps_in_model_;
-  Instant pumps_withheld_since_ = kNever;
   Duration stalled_for_{};  // the current run, since its last round
   std::unique_ptr<Process> process_;
 };

@@ -1,5 +1,5 @@
-// Many runs of several jobs, with offers, absences and restarts. SIGNET_SEEDS sets the number of
-// random fleets.
+// Many runs of several jobs, with offers, reviews, orders, absences and restarts. SIGNET_SEEDS sets
+// the number of random fleets, and SIGNET_FIRST_SEED the first one.
 #include <algorithm>
 #include <cstdlib>
 
@@ -29,10 +29,28 @@ void random_event(Fleet& fleet, Rng& rng, DeploymentRecord& backup) {
     board.set_pace(fleet.now(), kind < 32 ? Pace::Paused : kind == 32 ? Pace::Slow : Pace::Full);
 }
 
+/// What happens to the boards' logs, and what the owner orders.
+void random_order(Fleet& fleet, Rng& rng) {
+  Board& board = fleet.boards[static_cast<std::size_t>(rng.below(fleet.boards.size()))];
+  const std::uint64_t kind = rng.below(24), runs = fleet.runs.size();
+  const std::uint64_t run = runs - std::min(runs, rng.below(5));
+  if (kind < 4) fleet.referee.logs[board.name] = static_cast<Log>(kind + 1);
+  if (kind >= 4 && kind < 7) fleet.referee.logs.clear();
+  if (kind == 7 || kind == 8) fleet.referee.next_run_is_poor = true;
+  if (kind == 9) board.busy_until = fleet.now() + 3 * kWait;
+  if (kind == 10) fleet.referee.moved_models.insert(run);
+  if (kind >= 11 && kind < 15)
+    fleet.deploy({.number = run,
+                  .boards = kind < 13 ? std::vector<std::string>() : std::vector{board.name},
+                  .force = kind % 2 == 0});
+}
+
 /// With all boards and no faults, each run ends, and each board gets the newest models.
 void settle(Fleet& fleet) {
   fleet.actions_until_crash = -1;
   fleet.disk_is_full = false;
+  fleet.referee.logs.clear();
+  for (Board& board : fleet.boards) board.busy_until = {};
   for (Board& board : fleet.boards) board.set_pace(fleet.now(), Pace::Full);
   for (Board& board : fleet.boards)
     if (!board.is_on()) board.switch_on(fleet.now());
@@ -45,9 +63,24 @@ void settle(Fleet& fleet) {
   for (const auto& [number, run] : fleet.runs)
     if (run.end == End::None) FAIL("run " << number << " is lost");
   fleet.pass(seconds(40));
-  for (const SavedOffer& saved : fleet.deployments().record().offers)
-    for (const Board& board : fleet.boards)
-      REQUIRE(board.offer_in_use(saved.offer.job) >= saved.offer.id);
+  for (const Board& board : fleet.boards)
+    for (const ModelOffer& offer : fleet.deployments().offers_for(board.name))
+      REQUIRE(board.offer_in_use(offer.job) >= offer.id);
+  fleet.check_histories();
+}
+
+/// With sound data and all boards, the next run is good, or the owner is told what to do.
+void check_next_runs(Fleet& fleet) {
+  fleet.referee.next_run_is_poor = false;
+  for (const std::string job : {"pumps", "rooms"}) {
+    fleet.train(job);
+    fleet.check_histories();
+    const JobHealth health = fleet.health(job);
+    INFO(health.text);
+    const auto has_remedy = [](const JobProblem& one) { return !one.remedy.empty(); };
+    REQUIRE(
+        (health.good_run == health.last_run || std::ranges::any_of(health.problems, has_remedy)));
+  }
 }
 
 TEST_CASE("no event loses a run, rolls a board back, or makes a retraining wait for ever",
@@ -55,20 +88,34 @@ TEST_CASE("no event loses a run, rolls a board back, or makes a retraining wait 
   const char* given = std::getenv("SIGNET_SEEDS");
   const std::uint64_t seeds = given != nullptr ? std::stoull(given) : 60;
   std::map<End, std::uint64_t> ends;
-  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+  std::map<std::string, std::uint64_t> fleets_with;
+  const char* given_first = std::getenv("SIGNET_FIRST_SEED");
+  const std::uint64_t first = given_first != nullptr ? std::stoull(given_first) : 1;
+  for (std::uint64_t seed = first; seed < first + seeds; ++seed) {
     CAPTURE(seed);
     Rng rng(seed);
     Fleet fleet;
     DeploymentRecord backup;
     for (int event = 0; event < 80; ++event) {
+      CAPTURE(event);
       random_event(fleet, rng, backup);
+      random_order(fleet, rng);
+      fleet.check_histories();
       fleet.pass(kStep * static_cast<int>(rng.below(rng.below(12) == 0 ? 1200 : 40)));
+      fleet.check_histories();
     }
     settle(fleet);
+    check_next_runs(fleet);
+    for (const auto& [what, count] : fleet.referee.seen) ++fleets_with[what];
     for (const auto& [number, run] : fleet.runs) ++ends[run.end];
   }
   for (const End end : {End::Offered, End::Withheld, End::Failed, End::Stopped})
     CHECK(ends[end] >= seeds / 2);
+  for (const char* what : {"in_review", "declined", "withheld", "deployed", "forced", "refused",
+                           "remedy for bad_run", "remedy for odd_data", "remedy for absent"}) {
+    INFO(what);
+    CHECK(fleets_with[what] >= seeds / 20);
+  }
 }
 
 TEST_CASE("a retraining waits for the job's boards, and then trains with half of them or fails",

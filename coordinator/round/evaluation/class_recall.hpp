@@ -34,6 +34,8 @@ std::vector<ClassRecall> recalls_of(const BoardHoldouts& boards);
 struct LostClass {
   ClassRecall earlier;
   std::string how;  ///< such as "is absent"
+
+  bool operator==(const LostClass&) const = default;
 };
 
 /// The classes that an `earlier` model knew, and that `now` are absent, not measured, or have

@@ -2,9 +2,9 @@
 
 #include "coordinator/control/job_health.hpp"
 #include "coordinator/control/model_answers.hpp"
-#include "coordinator/control/rollback.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/control/saved_deployments.hpp"
+#include "coordinator/deployment/plan.hpp"
 #include "coordinator/deployment/task_label.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "core/base/far_timers.hpp"
@@ -24,14 +24,27 @@ class Fleet : public Deployments {
     for (const char* board : {"a", "b", "c"}) hello(board, {"signet 0.3", 100}, true);
   }
 
-  bool offer(std::uint64_t run, Names boards = {}, bool forced = false, bool automatic = false) {
-    return add({{0, "room", RunId{run}, std::to_string(run), run, 10, 0, forced},
-                "offered",
-                "",
-                std::move(boards),
-                automatic},
-               100);
+  static SavedOffer offer_of(std::uint64_t run) {
+    return {{0, "room", RunId{run}, std::to_string(run), run, 10}, "offered"};
   }
+  /// An offer that leaves the history as it is.
+  void offer(std::uint64_t run, Names boards = {}, bool forced = false, bool automatic = false) {
+    SavedOffer saved = offer_of(run);
+    saved.offer.forced = forced;
+    saved.boards = std::move(boards);
+    saved.automatic = automatic;
+    add(std::move(saved), 100);
+  }
+  /// A run that makes no offer.
+  void add_run(const RunAttendance& run, bool is_useful) {
+    note(run.job, RunEnded{run, is_useful ? Standing::Good : Standing::NotUseful, false,
+                           boards_ahead(run.job)});
+  }
+  Status deploy(const RunAttendance& run, bool force = false, Names boards = {}) {
+    const std::uint64_t number = run.run.number;
+    return Deployments::deploy({number, std::move(boards), force}, run, offer_of(number), 100);
+  }
+  const JobHistory& room() const { return history("room"); }
   /// The board answers the newest offer, and uses the model of `run` afterwards.
   void answer(const std::string& board, OfferOutcome outcome, std::uint64_t run) {
     report(board, {{"room", offers_for(board).back().id, outcome, "why", RunId{run},
@@ -74,10 +87,9 @@ class Review : public Fleet {
       hello(board, {"signet 0.12", 100}, true);
       answer(board, OfferOutcome::Taken, 1);
     }
-    SavedOffer saved{{0, "room", RunId{2}, "2", 2, 10}, "offered", "", {}, true};
+    SavedOffer saved = offer_of(2);
     saved.offer.review = OfferReview::Open;
-    add(saved, 100);
-    add_run({"room", {2, 20}}, true);
+    end_run({"room", {2, 20}}, saved, 100);
   }
 
   ModelOffer newest() const { return offers_for("a").back(); }
@@ -99,9 +111,10 @@ TEST_CASE("a run is declined by most of its comparing boards, or by half and two
     model.uncompared = answered++ >= declines + takes;
     for (int i = 0; i < 2; ++i) fleet.report(board, {model});
   }
-  fleet.close_review(fleet.newest().id);
+  fleet.note("room", ReviewClosed{});
   CHECK(fleet.newest().review == (is_declined ? OfferReview::Declined : OfferReview::Passed));
-  CHECK(fleet.job("room")->accepted_run() == (is_declined ? 1 : 2));
+  CHECK(fleet.room().good_run().number == (is_declined ? 1 : 2));
+  CHECK(fleet.room().reference.run == (is_declined ? 1 : 2));
   CHECK(read_deployments(deployments_text(fleet.record()))->jobs == fleet.record().jobs);
   CHECK(read_deployments(deployments_text(fleet.record()))->offers == fleet.record().offers);
 }
@@ -109,41 +122,37 @@ TEST_CASE("a run is declined by most of its comparing boards, or by half and two
 TEST_CASE("late boards and --force change a review, but a rollback has none", "[deployments]") {
   Review fleet({"a", "b", "c"});
   fleet.answer("a", OfferOutcome::Declined, 1);
-  fleet.close_review(fleet.newest().id);
-  CHECK(fleet.declined_offer("room") != nullptr);
+  fleet.note("room", ReviewClosed{});
+  REQUIRE(fleet.room().bad_run() != nullptr);
+  CHECK(fleet.deploy({"room", {2, 20}}).error().kind == ErrorKind::Denied);
+  Standing expected = Standing::Good;
   SECTION("a late board") {
     fleet.answer("b", OfferOutcome::Taken, 2);
-    CHECK_FALSE(fleet.job("room")->is_declined("2"));
   }
   SECTION("--force") {
-    fleet.offer(2, {}, true);
-    CHECK_FALSE(fleet.job("room")->is_declined("2"));
+    REQUIRE(fleet.deploy({"room", {2, 20}}, true));
   }
   SECTION("a rollback") {
-    SavedOffer back{{0, "room", RunId{1}, "1", 1, 10}};
+    SavedOffer back = Fleet::offer_of(1);
     back.offer.review = OfferReview::Open;
-    fleet.add(back, 100);
+    REQUIRE(fleet.Deployments::deploy({1}, {"room", {1, 10}}, back, 100));
     CHECK(fleet.newest().review == OfferReview::None);
-    CHECK(fleet.job("room")->is_declined("2"));
+    expected = Standing::Declined;
   }
-  CHECK(fleet.declined_offer("room") == nullptr);
+  CHECK(fleet.room().standing_of(2) == expected);
+  CHECK(fleet.room().reference.run == (expected == Standing::Good ? 2 : 1));
+  CHECK(fleet.room().bad_run() == nullptr);
 }
 
-TEST_CASE("a far higher training loss withholds runs for a week", "[deployments]") {
-  Fleet fleet;
-  const auto night = [&fleet](std::uint64_t day, double loss, const char* kind = "absolute") {
-    RunAttendance run{"room", {day, static_cast<std::int64_t>(day) * 86'400}};
-    run.run.losses = {kind, 1, loss};
-    run.run.compares_losses = true;
-    fleet.add_run(run, day == 1);
-    return withholding_of(fleet, "room").text();
-  };
-  CHECK(night(1, 0.1).empty());
-  CHECK(night(2, 0.39).empty());
-  CHECK(night(3, 0.5, "squared").empty());
-  for (const std::uint64_t day : {4U, 10U})
-    CHECK(night(day, 0.5) == "its training loss is far above that of the last good run");
-  CHECK(night(11, 0.5).empty());
+TEST_CASE("late boards that decline a good run bring the earlier reference back", "[deployments]") {
+  Review fleet({"a", "b", "c"});
+  CHECK(fleet.room().reference.run == 1);
+  fleet.answer("a", OfferOutcome::Taken, 2);
+  fleet.note("room", ReviewClosed{});
+  CHECK(fleet.room().reference.run == 2);
+  for (const char* board : {"b", "c"}) fleet.answer(board, OfferOutcome::Declined, 1);
+  CHECK(fleet.room().reference.run == 1);
+  CHECK(fleet.newest().review == OfferReview::Declined);
 }
 
 TEST_CASE("an offer to named boards holds until the next one for them", "[deployments]") {
@@ -184,10 +193,11 @@ TEST_CASE("a board with odd data gets a run's model only if it has none", "[depl
 
 TEST_CASE("the repeated end of a run does not offer its model again", "[deployments]") {
   Fleet fleet;
-  CHECK(fleet.offer(1, {}, false, true));
+  fleet.end_run({"room", {1, 10}}, Fleet::offer_of(1), 100);
   const std::uint64_t id = fleet.offers_for("a").back().id;
-  CHECK_FALSE(fleet.offer(1, {}, false, true));
-  CHECK(fleet.offer(1));
+  fleet.end_run({"room", {1, 10}}, Fleet::offer_of(1), 100);
+  CHECK(fleet.offers_for("a").back().id == id);
+  CHECK(fleet.deploy({"room", {1, 10}}));
   CHECK(fleet.offers_for("a").back().id == id + 1);
   CHECK(fleet.withdraw("1"));
   CHECK(fleet.offers_for("a").empty());
@@ -230,10 +240,14 @@ TEST_CASE("offers and reports are saved whole", "[deployments]") {
   Fleet fleet;
   fleet.offer(~std::uint64_t{0}, {"a"}, true);
   fleet.answer("a", OfferOutcome::Failed, 1);
-  const BoardFindings found{
-      .samples = 90, .odd = true, .outvoted = true, .loses_to_trivial = true, .slow_rows = 7};
+  const BoardFindings found{.samples = 90,
+                            .odd = true,
+                            .outvoted = true,
+                            .loses_to_trivial = true,
+                            .slow_rows = 7,
+                            .train_loss = 0.5};
   fleet.add_run({"room",
-                 {7, 100, {"state", {{"ok", 0.5, {"a"}}}}, true, 1.5, 2, true, ~std::uint64_t{0}},
+                 {7, 100, {"state", {{"ok", 0.5, {"a"}}}}, true, 1.5, 2, false, ~std::uint64_t{0}},
                  {{"a", found}, {"b", {{Absence::Paused, "why", Hindrance::Heat}}}},
                  {"a", "b"}},
                 true);
@@ -242,7 +256,7 @@ TEST_CASE("offers and reports are saved whole", "[deployments]") {
   REQUIRE(read);
   CHECK((*read == fleet.record()));
   CHECK(read_deployments(text.substr(0, text.size() / 2)).error().kind == ErrorKind::Corrupt);
-  CHECK(read_deployments(R"({"version": 3})").error().kind == ErrorKind::Mismatch);
+  CHECK(read_deployments(R"({"version": 4})").error().kind == ErrorKind::Mismatch);
 }
 
 TEST_CASE(
@@ -309,15 +323,9 @@ struct GoodFleet : Fleet {
     pass(std::chrono::hours(24));
     run.run.number = runs.size() + 1;
     run.run.time = calendar;
-    add_run(run, false);
-    std::string why = withholding_of(*this, "room").text();
-    if (why.empty()) add_run(run, true);
-    runs.push_back({.id = std::to_string(run.run.number),
-                    .job = "room",
-                    .state = RunStatus::Done,
-                    .time = calendar,
-                    .good = why.empty(),
-                    .withheld = why});
+    add_run(run, true);
+    std::string why = room().runs.back().withheld.text();
+    runs.push_back({.id = std::to_string(run.run.number), .job = "room", .state = RunStatus::Done});
     return why;
   }
   JobHealth health() const {
@@ -352,7 +360,7 @@ struct GoodFleet : Fleet {
   }
 
   Connections connections;
-  std::vector<RunResult> runs{{.id = "1", .job = "room", .state = RunStatus::Done, .good = true}};
+  std::vector<RunResult> runs{{.id = "1", .job = "room", .state = RunStatus::Done}};
   Instant now{};
   std::int64_t calendar = 100;
 };
@@ -539,6 +547,7 @@ TEST_CASE("the wait of a first run needs attention after a minute", "[deployment
 TEST_CASE("no remedy asks for a new run while one trains", "[deployments]") {
   GoodFleet fleet;
   fleet.runs.push_back({.id = "2", .job = "room", .state = RunStatus::Failed, .time = 200});
+  fleet.note("room", RunNoted{"room", {2, 200, Standing::Failed}});
   StatusAnswer status;
   status.id = "3";
   status.state = RunStatus::Collecting;
@@ -555,7 +564,7 @@ TEST_CASE("no remedy asks for a new run while one trains", "[deployments]") {
 TEST_CASE("the remedy for a dead board gives up no class of another job", "[deployments]") {
   GoodFleet fleet;
   fleet.add_run({"load", {2, 100}, {{"a", {}}, {"c", {}}}, {"a", "c"}}, true);
-  fleet.runs.push_back({.id = "2", .job = "load", .state = RunStatus::Done, .good = true});
+  fleet.runs.push_back({.id = "2", .job = "load", .state = RunStatus::Done});
   fleet.connections.close("c");
   const auto jobs = job_health({fleet, fleet.connections, fleet.runs, {}, {}, 100});
   const JobProblem &of_load = jobs.at(0).problems.at(0), &of_room = jobs.at(1).problems.at(0);
@@ -672,8 +681,7 @@ TEST_CASE("a board that was renamed before a deployment is still guarded", "[dep
   fleet.night(GoodFleet::run_of({"b", "c"}));
   fleet.rename("b", "shed");
   const RunAttendance run = GoodFleet::run_of({"c"});  // Unknown names are left out of a saved run.
-  fleet.add_run(run, true);
-  fleet.deploy(run);
+  REQUIRE(fleet.deploy(run));
   CHECK(fleet.night(GoodFleet::run_of({"c"})) == "it was trained without 'shed'");
 }
 
@@ -682,8 +690,8 @@ TEST_CASE("a job has its boards after any run, and loses nothing before its firs
   Fleet fleet;
   fleet.add_run(GoodFleet::run_of({"a", "b", "c"}, 1), false);
   fleet.add_run(GoodFleet::run_of({"a"}, 2), false);
-  CHECK(fleet.job("room")->boards.size() == 3);
-  CHECK_FALSE(withholding_of(fleet, "room").holds());
+  CHECK(fleet.room().boards.size() == 3);
+  CHECK_FALSE(withholding_of(fleet.room(), {}).holds());
 }
 
 TEST_CASE("the remedy for a dead board follows a rename, and gives up its class", "[deployments]") {
@@ -699,11 +707,11 @@ TEST_CASE("the remedy for a dead board follows a rename, and gives up its class"
   CHECK(fleet.remedies() == Names{"signet forget shed"});
   CHECK(fleet.health().problems.at(1).remedy.ends_with("give up the class 'clog' with"));
   if (GENERATE(true, false)) {
-    fleet.forget("shed", "");
+    fleet.forget({"shed"});
   } else {
     fleet.revoke("shed");
   }
-  CHECK(fleet.job("room")->former.contains("shed"));
+  CHECK(fleet.room().former.contains("shed"));
   CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
   CHECK(fleet.remedies().empty());
   CHECK(fleet.night(run).empty());
@@ -733,11 +741,11 @@ TEST_CASE("a class is given up with the last board that is known to have it", "[
   fleet.add_run(run, true);
   CHECK(fleet.own_classes({"a"}, "").empty());
   CHECK(fleet.own_classes({"a", "b", "c", "d", "e"}, "") == Names{"pair"});
-  fleet.forget("a", "");
+  fleet.forget({"a"});
   CHECK(fleet.own_classes({"b"}, "another job").empty());
   CHECK(fleet.own_classes({"b"}, "room") == Names{"pair"});
-  for (const char* board : {"b", "c"}) fleet.forget(board, "");
-  CHECK(fleet.job("room")->classes.recalls.size() == 2);
+  for (const char* board : {"b", "c"}) fleet.forget({board});
+  CHECK(fleet.room().reference.classes.recalls.size() == 2);
 }
 
 TEST_CASE("a connected board gets the remedy for its own reason", "[deployments]") {
@@ -763,11 +771,11 @@ TEST_CASE("the usual size of a log ends only with other [data], or when a shrunk
   RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
   run.boards["b"] = {.attendance = {Absence::ShrunkenLog}, .samples = 18};
   for (int night = 1; night < 10; ++night) CHECK(fleet.night(run).empty() == (night > 7));
-  fleet.deploy(GoodFleet::run_of({"a", "b", "c"}, 1));
+  REQUIRE(fleet.deploy(GoodFleet::run_of({"a", "b", "c"}, 1)));
   CHECK(fleet.night(run) == "it was trained without 'b'");
   CHECK(fleet.usual_samples("room", 0).at("b") == 1000);
   CHECK(fleet.usual_samples("room", 1).empty());
-  fleet.deploy(run);
+  REQUIRE(fleet.deploy(run));
   CHECK((fleet.usual_samples("room", 0) ==
          std::map<std::string, std::uint64_t>{{"a", 1000}, {"b", 18}, {"c", 1000}}));
 }
@@ -780,7 +788,139 @@ TEST_CASE("a run is withheld if the coordinator does not know the fleet's last m
   CHECK(fleet.night(GoodFleet::run_of({"a", "b", "c"})) ==
         "the coordinator does not know the last model of 'a'");
   fleet.offer(2);
-  CHECK_FALSE(withholding_of(fleet, "room").holds());
+  CHECK(fleet.boards_ahead("room").empty());
+}
+
+TEST_CASE("a far higher training loss withholds runs until it falls, and names its board",
+          "[deployments]") {
+  GoodFleet fleet;
+  const auto night = [&fleet](double of_b, const char* kind = "absolute") {
+    RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
+    run.run.losses = {kind, 1, (0.2 + of_b) / 3};
+    run.run.compares_losses = true;
+    for (auto& [name, board] : run.boards) board.train_loss = name == "b" ? of_b : 0.1 + of_b / 10;
+    return fleet.night(run);
+  };
+  CHECK(night(0.1).empty());
+  for (int day = 0; day < 40; ++day)
+    CHECK(night(1.5) ==
+          "its training loss is far above that of the last good run, most of all on 'b'");
+  CHECK(fleet.health().problems.at(0).remedy.starts_with(
+      "Check the sensors and the newest rows of 'b', and repair or remove the spoiled rows."));
+  CHECK(fleet.remedies() == Names{"signet deploy 42"});
+  SECTION("the rows are repaired") {
+    CHECK(night(0.9).empty());
+  }
+  SECTION("the job has another loss") {
+    CHECK(night(1.5, "squared").empty());
+  }
+}
+
+/// Its runs have offers and reviews.
+struct ReviewedFleet : GoodFleet {
+  /// Returns the run's standing. The `declining` boards keep their models.
+  Standing reviewed(RunAttendance run, const Names& declining = {}) {
+    const std::uint64_t number = run.run.number = runs.size() + 1;
+    run.run.time = ++calendar;
+    runs.push_back({.id = std::to_string(number), .job = "room", .state = RunStatus::Done});
+    SavedOffer saved = offer_of(number);
+    saved.offer.review = OfferReview::Open;
+    end_run(run, saved, calendar);
+    for (const std::string& board : Names{"a", "b", "c"}) {
+      if (offers_for(board).back().run != RunId{number}) continue;
+      const bool declines = std::ranges::count(declining, board) > 0;
+      answer(board, declines ? OfferOutcome::Declined : OfferOutcome::Taken,
+             declines ? run_number(model_of(board).id) : number);
+    }
+    note("room", ReviewClosed{});
+    return room().standing_of(number);
+  }
+  const RunAttendance sound = run_of({"a", "b", "c"});
+};
+
+TEST_CASE("a declined run is no yardstick", "[deployments]") {
+  ReviewedFleet fleet;
+  const Reference before = fleet.room().reference;
+  RunAttendance run = fleet.sound;
+  run.boards["a"].samples = 50'000;
+  run.run.classes.recalls.push_back({"typo", 1.0, {"a"}});
+  run.run.losses = {"absolute", 9, 9};
+  CHECK(fleet.reviewed(run, {"a", "b"}) == Standing::Declined);
+  CHECK((fleet.room().reference == before));
+  CHECK(fleet.reviewed(fleet.sound) == Standing::Good);
+}
+
+TEST_CASE("no remedy undoes a rollback", "[deployments]") {
+  ReviewedFleet fleet;
+  fleet.reviewed(fleet.sound);
+  REQUIRE(fleet.deploy(GoodFleet::run_of({"a", "b", "c"}, 1), true));
+  for (const char* board : {"a", "b", "c"}) fleet.answer(board, OfferOutcome::Taken, 1);
+  CHECK(fleet.reviewed(fleet.sound, {"a", "b"}) == Standing::Declined);
+  CHECK(fleet.health().problems.at(0).remedy.contains("`signet deploy 1 --force` returns"));
+  fleet.answer("a", OfferOutcome::Declined, 0);
+  CHECK(fleet.remedies().back() == "signet deploy 1 --force a");
+}
+
+TEST_CASE("a rollback brings back no forgotten board or class", "[deployments]") {
+  ReviewedFleet fleet;
+  fleet.forget({"c"});
+  RunAttendance run = GoodFleet::run_of({"a", "b"});
+  run.run.classes.recalls.pop_back();
+  CHECK(fleet.reviewed(run) == Standing::Good);
+  REQUIRE(fleet.deploy(GoodFleet::run_of({"a", "b", "c"}, 1), true));
+  CHECK(fleet.room().boards.size() == 2);
+  CHECK(fleet.reviewed(run) == Standing::Good);
+}
+
+TEST_CASE("an odd board keeps its model until an order names it", "[deployments]") {
+  ReviewedFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "c"});
+  run.odd_boards = {"a"};
+  CHECK(fleet.reviewed(run) == Standing::Withheld);
+  REQUIRE(fleet.deploy(run, GENERATE(false, true)));
+  CHECK(plan_of(fleet, "room", "a").why == BoardPlan::Why::HeldBack);
+  SECTION("it misses the next run") {
+    run = GoodFleet::run_of({"b", "c"});
+    run.run.needs_all = false;
+    CHECK(fleet.reviewed(run) == Standing::Good);
+    CHECK(fleet.model_of("a").id == "1");
+  }
+  SECTION("an order names it") {
+    REQUIRE(fleet.deploy(run, false, {"a"}));
+    CHECK(fleet.runs_for("a").back() == "2");
+  }
+}
+
+TEST_CASE("the remedy for an odd board does not lead to a declined run", "[deployments]") {
+  ReviewedFleet fleet;
+  RunAttendance run = fleet.sound;
+  run.odd_boards = {"a"};
+  CHECK(fleet.reviewed(run, {"b", "c"}) == Standing::Declined);
+  CHECK_FALSE(fleet.health().problems.at(1).remedy.contains("signet deploy 2"));
+}
+
+TEST_CASE("a withheld run keeps all its losses after later runs", "[deployments]") {
+  ReviewedFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a"});
+  run.run.classes.recalls = {{"other", 1.0, {"a"}}};
+  CHECK(fleet.reviewed(run) == Standing::Withheld);
+  CHECK(fleet.reviewed(fleet.sound) == Standing::Good);
+  fleet.rename("c", "shed");
+  const Deployments saved(*read_deployments(deployments_text(fleet.record())));
+  CHECK(standing_in(saved.history("room"), 2, RunStatus::Done).losses ==
+        "'b', 'shed' and the class 'ok' and the class 'clog'");
+}
+
+TEST_CASE("a board that is lost in a job's first run belongs to the job", "[deployments]") {
+  Fleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b"}, 1);
+  run.boards["b"].attendance = {Absence::Off};
+  fleet.add_run(run, true);
+  run = GoodFleet::run_of({"a", "b", "visitor"}, 2);
+  run.boards["visitor"].attendance = {Absence::Off};
+  CHECK(fleet.room().boards.contains("b"));
+  fleet.add_run(run, true);
+  CHECK_FALSE(fleet.room().boards.contains("visitor"));
 }
 
 TEST_CASE("a rename is no revocation", "[deployments]") {
@@ -876,7 +1016,7 @@ TEST_CASE("an unanswered alarm needs attention until a later report lacks it", "
     fleet.tell("a", AlarmReport{12});
   }
   SECTION("its board is given up") {
-    fleet.forget("a", "");
+    fleet.forget({"a"});
   }
   CHECK(fleet.health().healthy);
 }

@@ -41,8 +41,8 @@ void send(RoundFixture& fixture, const Message& message) {
 /// The health's problem with Bob after a run with this attendance, and a restart.
 std::string problem_after(const Attendance& attendance) {
   Deployments before;
-  before.add_run({"room", {1, 100}, {{"bob", {}}}, {"bob"}}, true);
-  before.add_run({"room", {2, 200}, {{"bob", {attendance}}}}, false);
+  before.note("room", RunEnded{{"room", {1, 100}, {{"bob", {}}}, {"bob"}}});
+  before.note("room", RunEnded{{"room", {2, 200}, {{"bob", {attendance}}}}, Standing::Failed});
   const Deployments fleet(*read_deployments(deployments_text(before.record())));
   Connections connections;
   connections.note({}, {"bob", Hello{}, "bob"}, {});

@@ -46,10 +46,13 @@ DeploymentRecord read_whole(const Json& file) {
 
 TEST_CASE("the numbers of a job's boards become their findings", "[upgrades]") {
   const DeploymentRecord record = read_whole(first_file());
-  const JobRecord& job = record.jobs.at("room");
-  CHECK((job.boards.at("a") == JobBoard{.in_model = true}));
-  CHECK((job.boards.at("b") == JobBoard{.last = {.odd = true}, .in_model = true}));
-  CHECK((job.boards.at("c") == JobBoard{.last = {{Absence::Off}}, .in_model = true}));
+  const JobHistory& job = record.jobs.at("room");
+  CHECK((job.boards.at("a") == JobBoard()));
+  CHECK((job.boards.at("b") == JobBoard{.last = {.odd = true}}));
+  CHECK((job.boards.at("c") == JobBoard{.last = {{Absence::Off}}}));
+  for (const char* board : {"a", "b", "c"}) CHECK(job.reference.part_of(board).in_model);
+  CHECK((job.runs == std::vector<JudgedRun>{{7, 100, Standing::Good}}));
+  CHECK(job.reference.is_unread);
   CHECK(job.last_offer == 70);
   CHECK(job.last.number == 0);
   CHECK(record.boards.at("a").support == ModelSupport::Offers);
@@ -57,13 +60,48 @@ TEST_CASE("the numbers of a job's boards become their findings", "[upgrades]") {
 }
 
 TEST_CASE("the details of a job's boards give their findings and the withholding", "[upgrades]") {
-  const JobRecord job = read_whole(file_with_details()).jobs.at("room");
-  CHECK((job.boards.at("a") == JobBoard{{}, 90, true, 300, 6, false}));
-  CHECK((job.boards.at("b") == JobBoard{{.odd = true, .slow_rows = 1}, 0, true, 300, 7, true}));
-  const Attendance hot{Absence::Paused, "too hot: 82 C", Hindrance::Heat};
-  CHECK((job.boards.at("c") == JobBoard{{hot}, 200, true, 300, 7, true}));
-  CHECK(job.withheld_since == 200);
+  const JobHistory job = read_whole(file_with_details()).jobs.at("room");
+  CHECK((job.boards.at("a") == JobBoard{{}, 90}));
+  CHECK((job.boards.at("b") == JobBoard{{.odd = true, .slow_rows = 1}}));
+  CHECK(
+      (job.boards.at("c") == JobBoard{{{Absence::Paused, "too hot: 82 C", Hindrance::Heat}}, 200}));
+  CHECK((job.reference.part_of("a") == BoardPart{false, 300, 6, true}));
+  CHECK((job.reference.part_of("c") == BoardPart{true, 300, 7, true}));
+  CHECK(job.reference.withheld_since == 200);
   CHECK(job.last.number == 8);
+}
+
+TEST_CASE("version 2 gets the last run that was good as its reference", "[upgrades]") {
+  struct Case {
+    const char *first, *second;  // the runs of two offers
+    const char* review;          // of the second
+    std::uint64_t reference, other;
+    Standing standing;  // of run 7
+  };
+  for (const Case& one : {Case{"5", "7", "passed", 7, 5, Standing::Good},
+                          {"5", "7", "open", 5, 7, Standing::InReview},
+                          {"5", "7", "declined", 5, 7, Standing::Declined},
+                          {"3", "7", "declined", 3, 7, Standing::Declined},
+                          {"7", "3", "", 3, 0, Standing::Good}}) {
+    Json file = parse_json(R"({"version": 2, "last_id": 2, "offers": [], "boards": [],
+      "schedules": [], "jobs": [{"name": "room", "good_run": 7, "good_time": 700, "last_offer": 2,
+      "earlier_run": 5, "earlier_time": 500, "withheld_since": 0, "worse_since": 710,
+      "boards": {}}]})");
+    if (one.standing == Standing::Declined) file["jobs"][0]["declined_runs"] = {"7"};
+    for (const std::string run : {one.first, one.second}) {
+      Json offer = parse_json(R"({"id": 1, "job": "room", "run": 1, "digest": 1, "bytes": 9,
+        "backbone_bytes": 0, "forced": false, "boards": [], "path": "", "job_text": ""})");
+      offer.update({{"run_name", run}, {"automatic", run != "3"}});
+      if (run == one.second) offer["review"] = one.review;
+      file["offers"].push_back(offer);
+    }
+    INFO(one.first << ", " << one.second << " " << one.review);
+    const JobHistory job = read_whole(file).jobs.at("room");
+    CHECK(job.reference.run == one.reference);
+    CHECK(job.other.value_or(Reference()).run == one.other);
+    CHECK(job.standing_of(7) == one.standing);
+    CHECK(std::to_string(job.deployed) == one.second);
+  }
 }
 
 TEST_CASE("a schedule of 0.8 keeps its meaning", "[upgrades]") {

@@ -110,8 +110,9 @@ TEST_CASE("a run keeps its machine awake for far boards, and warns if it cannot 
   const bool is_far = GENERATE(false, true), is_hasty = GENERATE(false, true);
   Fleet fleet;
   fleet.deployments.hello("attic", {.is_far = is_far}, true);
-  fleet.deployments.add_run(
-      {.job = "open", .run = {1}, .boards = {{"attic", {}}}, .joined = {"attic"}}, true);
+  fleet.deployments.note(
+      "open",
+      RunEnded{{.job = "open", .run = {1}, .boards = {{"attic", {}}}, .joined = {"attic"}}});
   Job job = open_job();
   REQUIRE(job.round.wait >= kFarReturn);
   if (is_hasty) job.round.wait = kFarReturn - std::chrono::seconds(1);
@@ -135,20 +136,20 @@ TEST_CASE("an idle coordinator refuses an older agent, and offers it no models",
           "[coordinator][lifecycle]") {
   Fleet fleet;
   Hello hello;
-  hello.software = "signet 0.10.1655";
+  hello.software = "signet 0.11.1655";
   hello.takes_models = true;
-  hello.job_version = 8;
+  hello.job_version = 9;
   fleet.step(PeerMessage{"1", hello, "attic"});
   REQUIRE(fleet.sent.size() == 1);
   const auto& refusal = std::get<Refuse>(fleet.sent[0].second);
   CHECK((refusal.reason == RefusalReason::Protocol && refusal.serving));
   CHECK(refusal.text ==
-        "agent 'attic' runs signet 0.10.1655; this coordinator needs 0.11 or later; upgrade that "
+        "agent 'attic' runs signet 0.11.1655; this coordinator needs 0.12 or later; upgrade that "
         "agent");
   CHECK(fleet.log == refusal.text + "\n");
   CHECK_FALSE(fleet.connections.find("attic")->takes_offers);
 
-  hello.job_version = 9;
+  hello.job_version = 10;
   fleet.step(PeerMessage{"2", hello, "attic"});
   CHECK(fleet.refusal() == RefusalReason::NotBegun);
   CHECK(fleet.connections.find("attic")->takes_offers);
@@ -382,7 +383,7 @@ TEST_CASE("Sizing refuses older agents, taken names, strangers and oversized ans
   fleet.start();
   fleet.hello("old", {}, 0);
   CHECK(fleet.refusal() == RefusalReason::Protocol);
-  CHECK(fleet.logged("agent 'old' runs an unknown release; this coordinator needs 0.11 or later"));
+  CHECK(fleet.logged("agent 'old' runs an unknown release; this coordinator needs 0.12 or later"));
   fleet.hello("ada", DataSizes{{3}, {"off", "on"}});
   fleet.hello("ada", DataSizes{{3}, {"off", "on"}}, kJobVersion, "another board");
   CHECK(fleet.refusal() == RefusalReason::NameTaken);

@@ -88,8 +88,11 @@ TEST_CASE("metrics have the boards' models, also of boards that are away", "[coo
 
 TEST_CASE("a job's last run is the one that was done or failed last", "[coordinator][page]") {
   const auto run = [](const char* job, const char* state, std::int64_t time, bool good) {
-    return RunResult{
-        .id = "1", .job = job, .state = state_named<RunStatus>(state), .time = time, .good = good};
+    return RunResult{.id = "1",
+                     .job = job,
+                     .state = state_named<RunStatus>(state),
+                     .time = time,
+                     .judged = {.good = good}};
   };
   PageSnapshot snapshot;
   snapshot.runs = std::make_shared<const std::vector<RunResult>>(std::vector{

@@ -27,6 +27,23 @@ TEST_CASE("the weakest class is measured on trained rows unless ten are held out
   CHECK(findings({"clog"}, {}).weakest.name == "normal");
 }
 
+TEST_CASE("a model is blind if it has learned none of the measured faults",
+          "[coordinator][results]") {
+  const auto is_blind = [](std::optional<double> clog, std::optional<double> leak,
+                           const char* normal_class = "normal") {
+    Job job;
+    job.data.normal_class = normal_class;
+    return finds_no_fault(job, {.boards = 2,
+                                .classes = {{"normal", 1.0}, {"clog", clog}, {"leak", leak}},
+                                .mistakes = {{10'000, 50}, {}, {}}});
+  };
+  CHECK(is_blind(0, 0));
+  CHECK(is_blind(0.005, std::nullopt));  // It names normal rows as often.
+  CHECK_FALSE(is_blind(0, 0.05));
+  CHECK_FALSE(is_blind(std::nullopt, std::nullopt));
+  CHECK_FALSE(is_blind(0, 0, ""));
+}
+
 /// Three boards have all classes, and hold out these samples of them.
 Coverage coverage_of(const std::vector<ClassMistakes>& held_out) {
   Coverage model{.boards = 3, .mistakes = held_out};

@@ -11,9 +11,9 @@
 #include "core/wire/model_messages.hpp"
 #include "tests/support/sign_patterns.hpp"
 
-// The content of the messages in tests/golden/v12: each kind, with all fields that are still read.
+// The content of the messages in tests/golden/v13: each kind, with all fields that are still read.
 // The values must not change, because a release wrote the files.
-namespace signet::test::v12 {
+namespace signet::test::v13 {
 
 inline constexpr std::size_t kDimension = 100;
 inline constexpr RunId kRun{0x1122334455667788}, kOtherRun{0x8877665544332211};
@@ -24,10 +24,16 @@ inline Directions directions() {
 }
 
 inline ExternalTensors tensors() {
-  return {{{"words", {49, 2}, {0.5F, 0}, 2}, {"scale", {2}}},
-          {{"running_var", {2}, {1, 4}}},
-          32,
-          TensorMatching::ByName};
+  ExternalTensors made{{{"words", {49, 2}, {0.5F, 0}, 2}, {"scale", {2}}},
+                       {{"running_var", {2}, {1, 4}}},
+                       32,
+                       TensorMatching::ByName};
+  made.state = UntrainedState{.constants = {{"mask", "BOOL", {3}, Bytes(3, std::byte{1})}},
+                              .changing = {{"steps", "I64", {1}, Bytes(8, std::byte{2})}},
+                              .frozen_digest = "0123456789abcdef",
+                              .first_loss = 2.25F,
+                              .keeps_statistics = true};
+  return made;
 }
 
 inline VoteTerms terms() {
@@ -46,9 +52,9 @@ inline Hello first_hello() {
   Hello made;
   made.protocol_min = made.protocol_max = 1;
   made.name = "kitchen";
-  made.software = "signet 0.11";
-  made.job_version = 9;
-  made.takes_models = true;
+  made.software = "signet 0.12";
+  made.job_version = 10;
+  made.takes_models = made.far = true;
   return made;
 }
 
@@ -164,7 +170,8 @@ inline std::vector<std::pair<std::string, Message>> messages() {
       {"hello", hello()},
       {"hello-with-sizes", hello_with_sizes()},
       {"welcome", welcome()},
-      {"refuse", Refuse{RefusalReason::NameMismatch, "the key is of cellar", {42}, 1, 1, true}},
+      {"refuse",
+       Refuse{RefusalReason::NameMismatch, "the key is of cellar", {42}, 1, 1, true, 220}},
       {"vote", vote(signs.bytes(), plane.bytes())},
       {"abstention", abstention()},
       {"update", update(signs.bytes(), plane.bytes())},
@@ -176,18 +183,19 @@ inline std::vector<std::pair<std::string, Message>> messages() {
       {"snapshot-chunk", SnapshotChunk{kRun, {42}, 0xbeef, 1, 2, piece, 64}},
       {"file-request", FileRequest{"0123456789abcdef", 3, 64, 4096}},
       {"file-chunk", FileChunk{"0123456789abcdef", 3, 9, piece, 64, 200}},
-      {"heartbeat", Heartbeat{kRun, {42}, Activity::Training, true, 51.5F, 0.25F}},
+      {"heartbeat", Heartbeat{kRun, {42}, Activity::Training, true, 51.5F, 0.25F, 220}},
       {"goodbye", goodbye()},
   };
 }
 
 inline ModelOffers offers() {
-  return {"kitchen",
-          kRun,
-          0xd1ce,
-          {{kOffer, "photos", kOtherRun, "6", 0xfedcba9876543210, 9000, 800, true, false},
-           {kOffer + 1, "power", kRun, "7", 0xbeef, 400, 0, false, true}},
-          {"doors", "trial"}};
+  return {
+      "kitchen",
+      kRun,
+      0xd1ce,
+      {{kOffer, "photos", kOtherRun, "6", 0xfedcba9876543210, 9000, 800, true, false},
+       {kOffer + 1, "power", kRun, "7", 0xbeef, 400, 0, false, true, OfferReview::Declined, 1.5}},
+      {"doors", "trial"}};
 }
 
 inline BoardModel board_model() {
@@ -202,7 +210,8 @@ inline BoardModel board_model() {
   made.left_out_percent = 12;
   made.loses_to_trivial = true;
   made.alarms = AlarmReport{12, {{"clog", 3, 1}, {"leak", 1, 6}}, 37};
-  made.check = OfferCheck::DataNotFinite;
+  made.check = OfferCheck::WorseNight;
+  made.uncompared = true;
   return made;
 }
 
@@ -213,7 +222,8 @@ inline std::vector<std::pair<std::string, ModelMessage>> model_messages() {
                             {"doors", 0, OfferOutcome::None},
                             {"photos", 2, OfferOutcome::Taken},
                             {"pumps", 3, OfferOutcome::Failed},
-                            {"rooms", 4, OfferOutcome::Private}},
+                            {"rooms", 4, OfferOutcome::Private},
+                            {"winds", 5, OfferOutcome::Waiting}},
                            {.limit = 8, .spent = 4.5, .left = 5.75}};
   return {
       {"model-offers", offers()},
@@ -228,11 +238,11 @@ inline std::vector<std::pair<std::string, ModelMessage>> model_messages() {
 
 inline EnrolRequest enrol_request() {
   return {
-      1, Bytes(16, std::byte{0x21}), "kitchen", "raspberrypi", "signet 0.11", std::string(40, 'a')};
+      1, Bytes(16, std::byte{0x21}), "kitchen", "raspberrypi", "signet 0.12", std::string(40, 'a')};
 }
 
 inline EnrolAnswer enrol_answer() {
   return {1, EnrolVerdict::BadName, "kitchen", "the name is taken"};
 }
 
-}  // namespace signet::test::v12
+}  // namespace signet::test::v13
