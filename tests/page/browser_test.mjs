@@ -70,11 +70,13 @@ test("a phone sees rounds arrive, a lost board, and a coordinator that comes bac
     assert.match(await text(page, "#join"), /signet-agent serve/);
     assert.ok(!(await page.locator("#charts-section").isVisible()));
     const boards = [0, 1, 2].map((index) => fleet.startBoard(index));
+    const firstLoss = async () => /from ([\d.]+) to/.exec(await text(page, "#learning"))?.[1];
     await soon("rounds", async () => (await rounds(page)) > 100);
     const before = await rounds(page);
     await soon("more rounds", async () => (await rounds(page)) > before);
     await soon("three boards", async () => /3 of 3 boards/.test(await text(page, "#taking-part")));
     await soon("a verdict", async () => !/Too early/.test(await text(page, "#learning")));
+    const startingLoss = await firstLoss();
     await soon("a comparison", async () => /It is better than the trivial answer/.test(await text(page, "#quality")));
     assert.match(await text(page, "#quality"), /Accuracy on the test data: \d/);
     assert.match(await text(page, "#classes"), /Confusion matrix on the test data:/);
@@ -99,6 +101,9 @@ test("a phone sees rounds arrive, a lost board, and a coordinator that comes bac
     await soon("a lost board", async () => /not connected: 1/.test(await text(page, "#taking-part")));
     assert.match(await text(page, "#boards tbody tr:first-child"), /board-1/);
     assert.match(await text(page, "#attention"), /Check the power and network of 'board-1'/);
+
+    for (const target of await page.locator("nav a:visible, .switch:visible").all()) assert.ok((await target.boundingBox()).height >= 44);
+    assert.equal(await firstLoss(), startingLoss);
 
     await fleet.stop(fleet.coordinator, "SIGKILL");
     await soon("a message", () => page.locator("#trouble").isVisible());
@@ -333,6 +338,73 @@ round = { agents = 2, heartbeat_s = 0.2 }
   }
 });
 
+test("a declined run, a stalled one and a retired job are shown as what they are", async () => {
+  const fleet = new Fleet();
+  const names = ["attic", "cellar"];
+  const train = (...options) => fleet.signet("start", "job.toml", "--wait", ...options);
+  try {
+    fleet.write("job.toml", roomJob.replace("agents = 3", "agents = 2, quorum = 2"));
+    await fleet.startCoordinator(["serve"]);
+    const agents = names.map((name, i) => {
+      fleet.write(`${name}.csv`, roomLog({ seed: i + 1 }));
+      return fleet.serveAgent(name);
+    });
+    await train("--rounds", "300");
+    const pages = { phone: await open(`${fleet.address}/#run/1`) };
+    const page = pages.phone;
+    await shows(pages, "not-declined", "#state.good", /finished/);
+    await rewrite(page, "run?*", (run) => {
+      Object.assign(run, { good: false, earlier: true, users: 0 });
+      Object.assign(run.status, { standing: "declined", good: false, declined_by: names, jobs: [] });
+    });
+    await shows(pages, "declined-run", "#attention", /^The boards have declined this model\s+It was declined by attic, cellar/);
+    assert.equal(await text(page, "#state.wait"), "declined");
+    assert.doesNotMatch(await text(page, "#run-view"), /--force|Finished/);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+
+    await rewrite(page, "runs*", ({ runs }) => runs[0].warnings.push("The class 'a`b' may be no better. Check it with `signet evaluate`."));
+    await go(pages, "Fleet");
+    await shows(pages, "warned", `${card("room")} .verdict`, /but has \d warnings? in the notes/);
+    assert.equal(await page.locator(`${card("room")} .verdict .good`).count(), 0);
+    const summary = page.locator(`${card("room")} summary`);
+    assert.ok((await summary.boundingBox()).height >= 44);
+    await summary.click();
+    await shows(pages, "warning", `${card("room")} details`, /The class 'a`b' may be no better\. Check it with signet evaluate\./);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+
+    await fleet.signet("resume", "1", "--rounds", "1000000");
+    await page.goto(`${fleet.address}/#run`);
+    await shows(pages, "time-left", "#progress-text", /left/);
+    await fleet.stop(agents[1], "SIGKILL");
+    await shows(pages, "stalled", "#progress-text", /of training$/);
+    const { status, boards } = await fleet.run();
+    assert.ok(boards.votes[0] > status.round - 20, "the votes do not count from the run's start");
+    await fleet.signet("stop");
+
+    await fleet.signet("retire", "room");
+    await go(pages, "Fleet");
+    await shows(pages, "retired", card("Boards without a current job"), /attic\s+of the retired job room/);
+    assert.deepEqual(page.errors, []);
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("the page of a single run leads to its fleet after the coordinator has ended", async () => {
+  const fleet = new Fleet(2);
+  try {
+    await fleet.startCoordinator(["run", "job.toml", "--data", "data", "--state", "run.signet", "--rounds", "200"]);
+    const page = await open(fleet.address);
+    for (const index of [0, 1]) fleet.startBoard(index);
+    await shows({ phone: page }, "single-run", "#state", /finished/);
+    await fleet.coordinator.ended;
+    await go({ page }, "Fleet");
+    await shows({ phone: page }, "single-run-fleet", "#fleet-view", /at the end of the run[^]*board-1/);
+  } finally {
+    await fleet.end();
+  }
+});
+
 test("healthy pumps get no warning on the page, night after night", async () => {
   const fleet = new Fleet();
   const names = ["east", "north", "west"];
@@ -512,7 +584,7 @@ async function compareWithCommands(fleet, pages, state) {
       return trafficOf(await fleet.json("status")).every((exact, i) => isRounded(shown[i], exact));
     });
     const alarms = Math.round((listed.false_alarms_in_1000 * listed.normal_samples) / 1000);
-    assert.equal(await text(page, "#quality .word"), `False alarms: ${alarms} of ${listed.normal_samples.toLocaleString("en")} normal samples`);
+    assert.equal(await text(page, "#quality .word"), `False alarms: ${alarms} of ${listed.normal_samples.toLocaleString("en")} normal samples, weakest recall ${Math.floor(100 * listed.weakest_recall)}\u00a0%`);
     assert.ok(listed.boards.filter(({ votes }) => votes > status.round / 2).length >= 2);
     for (const { name, votes, mismatch } of listed.boards.filter((board) => board.votes !== null)) {
       const cell = await text(page, `#boards tr:has(.name:text-is("${name}")) td:last-child`);
@@ -669,7 +741,7 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     await shows(pages, "faults", "#state.good", /^No problems with the training$/);
     await hasNoAccuracy();
     await go(pages, "Last run");
-    await shows(pages, "faults-run", "#quality .word", new RegExp(`^False alarms: ${counted} normal samples$`));
+    await shows(pages, "faults-run", "#quality .word", new RegExp(`^False alarms: ${counted} normal samples, weakest recall \\d+\\s%$`));
     await hasNoAccuracy();
     assert.match(await text(page, "#differences"), /subtracts its own level/);
     assert.doesNotMatch(await text(page, "#run-view"), /its unit|is around/);
@@ -677,7 +749,7 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     assert.match(await fleet.signet(...words.split(" ").slice(1)), /^normal,/m);
     await go(pages, "All runs");
     for (const one of Object.values(pages)) await one.locator("#run-list input").first().check();
-    await shows(pages, "faults-runs", "#comparison", new RegExp(`Result\\s+false alarms ${counted}`));
+    await shows(pages, "faults-runs", "#comparison", new RegExp(`Result\\s+false alarms ${counted}, weakest recall \\d+\\s%`));
     await hasNoAccuracy();
 
     // The fault comes back on the other pump. The name of its class is the owner's text.

@@ -14,9 +14,6 @@ export function trafficOf({ bytes_up_per_agent: up, bytes_down_per_agent: down }
 export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy }) {
     return board !== "" && (accuracy ?? 0) < 1 - 1e-9;
 }
-export function isDone({ state, outcome }) {
-    return [state, outcome].includes("done");
-}
 export function isOver({ state }) {
     return ["ended", "done", "stopped", "failed", "killed", "unreadable"].includes(state);
 }

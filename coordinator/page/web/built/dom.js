@@ -35,6 +35,9 @@ export function downloadLink(id, text = "download", className = "") {
 export function command(words) {
     return make("code", "command", words);
 }
+export function prose(text, typed = command) {
+    return text.split(/((?<!\w)'[^']*'(?!\w)|`[^`]+`)/).map((part, i) => (i % 2 === 1 && part.startsWith("`") ? typed(part.slice(1, -1)) : part));
+}
 export function setText(element, text) {
     if (element.textContent !== text)
         element.textContent = text;
@@ -76,5 +79,5 @@ export function showFacts(list, facts) {
 export function showAnswer(id, mood, word, why) {
     const box = byId(id);
     setWord(child(box, ".word"), mood, word);
-    setText(child(box, ".why"), why);
+    update(child(box, ".why"), why === "" ? [] : [join("span", "", ...prose(why))]);
 }

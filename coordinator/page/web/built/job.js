@@ -1,9 +1,9 @@
 import { Chart } from "./chart.js";
 import { isOver, scoreInUse, scoreOf } from "./data.js";
-import { boardAddress, byId, child, join, link, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { boardAddress, byId, child, join, link, make, prose, runLink, setText, setWord, showFacts, update } from "./dom.js";
 import { remedyLines } from "./health.js";
 import { modelTable, reasons, runOf } from "./models.js";
-import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, runState, wrongOf } from "./words.js";
+import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, recallText, runState, wrongOf } from "./words.js";
 export const listedAtFirst = 12;
 const listedPerClick = 100;
 const nightsShown = 60;
@@ -12,20 +12,20 @@ function scoreOfNight(run) {
         return rate(run.false_alarms_in_1000, "false alarms");
     return measured(scoreInUse(run), run.targets, wrongOf(run));
 }
-function nightsOf(runs, health) {
+function nightsOf(runs) {
     const nights = runs.flatMap((run) => {
         const [score, trivial] = [scoreOfNight(run), measured(scoreOf(run, "trivial_"), run.targets)];
         if (run.state !== "done" || run.is_untested || score === null)
             return [];
-        return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.is_declined || run.id === health?.good_run }];
+        return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.standing === "declined" }];
     });
     return nights.filter(({ score }) => score.name === nights.at(-1)?.score.name).slice(-nightsShown);
 }
 function verdictText({ run, score, trivial }) {
     if (falseAlarmCount(run) !== "")
-        return `has false alarms in ${falseAlarmCount(run)} normal samples`;
+        return `has false alarms in ${falseAlarmCount(run)} normal samples${recallText(run)}`;
     if (run.is_of_faults)
-        return `has ${figure(score)} ${score.name}`;
+        return `has ${figure(score)} ${score.name}${recallText(run)}`;
     const leads = trivial === null || score.value > trivial === score.isShare;
     if (run.verdict === "")
         return "has no trivial answer to beat";
@@ -40,12 +40,12 @@ function verdictLine(run, night, isSick, hasAlarms) {
     const subject = runLink(run.id, `Run ${run.id}`);
     if (night === undefined)
         return join("span", "", subject, run.is_untested ? " is untested, because all held-out samples have one class." : " was not evaluated.");
-    if (run.is_declined)
+    if (run.standing === "declined")
         return join("span", isSick ? "wait" : "", subject, ` ${verdictText(night)}, but the boards have declined it.`);
     if (!night.offered)
         return join("span", isSick ? "wait" : "", subject, ` ${verdictText(night)}. It was not offered to the boards.`);
-    const isGood = run.is_of_faults ? run.warnings.length === 0 && !hasAlarms : run.verdict === "better";
-    return join("span", isGood ? "good" : "", subject, ` ${verdictText(night)}.`);
+    const isGood = run.warnings.length === 0 && (run.is_of_faults ? !hasAlarms : run.verdict === "better");
+    return join("span", isGood ? "good" : "", subject, ` ${verdictText(night)}${run.warnings.length === 0 ? "" : `, but has ${count(run.warnings.length, "warning")} in the notes`}.`);
 }
 function figuresOf({ run, score, trivial }) {
     if (run.is_of_faults)
@@ -56,12 +56,12 @@ function figuresOf({ run, score, trivial }) {
     return facts;
 }
 function openRunLines(current, job, last, isSick) {
-    const { status, good } = current;
+    const { status } = current;
     const isOpen = status.job === job && !isOver(status);
     const run = isOpen ? status : last;
     if (run === undefined || run.state === "done")
         return [];
-    const [mood, state] = runState(run, good);
+    const [mood, state] = runState(run);
     const line = join("p", "", runLink(run.id, `Run ${run.id}`), ": ", make("span", isOpen || isSick ? mood : "", state));
     if (!isOpen || status.round === 0 || status.ended !== "")
         return [line];
@@ -76,14 +76,14 @@ export class JobCard {
     chart = null;
     constructor(name) {
         this.name = name;
-        setText(this.part("h2"), name === "" ? "Boards without a model" : name);
         this.part("button").addEventListener("click", () => {
             this.listed = this.hasAll ? listedAtFirst : this.listed + listedPerClick;
         });
     }
     show(run, runs, fleet) {
         const health = run.status.jobs.find(({ name }) => name === this.name);
-        const [nights, isSick] = [nightsOf(runs, health), health?.healthy === false];
+        const [nights, isSick] = [nightsOf(runs), health?.healthy === false];
+        setText(this.part("h2"), this.name !== "" ? this.name : fleet.boards.some(({ retired_jobs: retired }) => retired.length > 0) ? "Boards without a current job" : "Boards without a model");
         this.element.hidden = this.name === "" && fleet.matching === 0;
         this.element.classList.toggle("sick", isSick);
         setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" || fleet.reconnecting ? "" : "✓ training is healthy");
@@ -136,7 +136,7 @@ export class JobCard {
         setText(this.part("button"), this.hasAll ? "Show fewer" : `Show more (${(matching - this.listed).toLocaleString("en")} left)`);
         const models = matching <= listedAtFirst ? [] : inUse.filter(({ job }) => job === this.name);
         update(this.part(".in-use"), models.map((model, i) => join("span", "", i === 0 ? "In use: " : ", ", runOf(model), ` on ${count(model.boards, "board")}`)));
-        const notes = [...(last?.warnings ?? []).map((text) => join("p", "note", make("b", "", `Run ${last?.id ?? ""}: `), text)), ...reasons(boards, this.name)];
+        const notes = [...(last?.warnings ?? []).map((text) => join("p", "note", make("b", "", `Run ${last?.id ?? ""}: `), ...prose(text))), ...reasons(boards, this.name)];
         this.part("details").hidden = notes.length === 0;
         setText(this.part("summary"), `Reasons and notes (${String(notes.length)})`);
         update(this.part("details div"), notes);

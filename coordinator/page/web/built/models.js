@@ -1,10 +1,12 @@
-import { boardAddress, byId, join, link, make, runLink, table, tableRow, update } from "./dom.js";
+import { boardAddress, byId, join, link, make, prose, runLink, table, tableRow, update } from "./dom.js";
 import { remedyLines } from "./health.js";
 import { capital, count, date, figure, measured, number, result, time } from "./words.js";
 export function runOf({ id, listed }) {
     return listed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
 }
-function inUse(model) {
+function inUse(model, retired = []) {
+    if (model === undefined && retired.length > 0)
+        return [`of the retired job${retired.length === 1 ? "" : "s"} ${retired.join(", ")}`];
     if (model === undefined || model.id === "")
         return [model?.state === "private" ? "not known" : "no model"];
     const since = model.since ?? 0;
@@ -44,7 +46,7 @@ function troubles({ failure, problems, connected, heard }) {
 export function reasons(boards, job) {
     return boards.flatMap((board) => {
         const texts = [...board.models.filter((model) => model.job === job).flatMap((model) => [offerText(model), ...alarmTexts(model)]), ...troubles(board)].filter((text) => text !== "");
-        return texts.length === 0 ? [] : [join("p", "note", make("b", "", `${board.name}: `), texts.join(". "))];
+        return texts.length === 0 ? [] : [join("p", "note", make("b", "", `${board.name}: `), ...prose(texts.join(". ")))];
     });
 }
 export function modelTable(boards, job) {
@@ -57,7 +59,7 @@ export function modelTable(boards, job) {
         const [model, score = null] = [models[i], scores[i]];
         const [live, trivial] = [model?.live_error ?? null, model?.live_trivial_error ?? null];
         const blamed = !isInaccurate(board, model) ? "" : live !== null && live > (trivial ?? Infinity) ? "live" : "score";
-        const cells = [join("td", "figure", ...inUse(model))];
+        const cells = [join("td", "figure", ...inUse(model, job === "" ? board.retired_jobs : []))];
         if (measure !== undefined)
             cells.push(make("td", blamed === "score" ? "bad" : "", score === null ? "–" : `${score.name === measure ? "" : `${score.name} `}${figure(score)}`));
         if (hasLive)

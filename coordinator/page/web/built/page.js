@@ -4,7 +4,7 @@ import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } fro
 import { NoAnswer, askBoard, askFleet, askRun, isOver, trafficOf } from "./data.js";
 import { byId, setText, setWord, showAnswer } from "./dom.js";
 import { refreshFleet } from "./fleet.js";
-import { isBlamed, showAttention } from "./health.js";
+import { showAttention } from "./health.js";
 import { showBoardModels } from "./models.js";
 import { sharedMark, showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
@@ -44,9 +44,6 @@ function showLearning({ learning, status }) {
     byId("learning").hidden = status.round === 0 || isOver(status) || status.privacy_epsilon !== null || status.continued !== "";
     showAnswer("learning", mood, word, capital(learning.text));
 }
-function stateOfRun(shown) {
-    return shown.good && isBlamed(shown) ? ["wait", "needs attention"] : runState(shown.status, shown.good);
-}
 function nextStep(shown, state) {
     if (!shown.status.serving || !isOver(shown.status))
         return "";
@@ -62,12 +59,12 @@ function showWaiting(shown) {
         showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
     };
     byId("waiting").hidden = status.state === "idle";
-    const [mood, state] = stateOfRun(shown);
+    const [mood, state] = runState(status);
     const last = rounds.elapsed_s.length - 1;
     const passed = (rounds.elapsed_s[last] ?? 0) - (rounds.elapsed_s[0] ?? 0);
     const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
     if (status.ended !== "" || status.state === "starting") {
-        const kept = good || earlier || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
+        const kept = good || earlier || status.standing === "declined" || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
         say(mood, state, status.ended === state ? "" : status.ended, kept, ...(status.withheld === "" ? status.slow_boards : []), rule, nextStep(shown, state));
     }
     else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
@@ -90,7 +87,7 @@ function showTakingPart({ status }, all) {
         showAnswer("taking-part", working < of || troubled ? "wait" : "good", `${working.toLocaleString("en")} of ${count(of, "board")}`, why);
     }
 }
-function hasFleet({ status, earlier }) {
+function knowsModels({ status, earlier }) {
     return !earlier && (status.serving || !isOver(status));
 }
 function showJoining(shown) {
@@ -115,7 +112,8 @@ function showProgress(shown) {
     bar.hidden = isOver(status) || status.ended !== "";
     bar.max = Math.max(1, status.rounds);
     bar.value = status.round;
-    const rest = left === null ? "" : `, about ${time(left)} left`;
+    const isStalled = stands && status.waiting !== "" && (left ?? 0) < status.rounds - status.round;
+    const rest = left === null || isStalled ? "" : `, about ${time(left)} left`;
     const early = status.ended === "" && status.rounds < planned ? `. It will end early, after round ${status.rounds.toLocaleString("en")}, because its result has stopped improving.` : "";
     setText(byId("progress-text"), `${progress(shown)}, ${time(status.training_s)} of training${rest}${early}`);
 }
@@ -183,7 +181,8 @@ function showFrame(shown, view) {
     const { status, earlier, disk } = shown;
     for (const link of ["fleet", "run", "runs"])
         byId(`to-${link}`).ariaCurrent = String(link === view && !earlier);
-    byId("to-fleet").hidden = !status.serving && !hasFleet(shown);
+    byId("to-fleet").hidden = !status.serving && earlier;
+    byId("fleet-ended").hidden = knowsModels(shown);
     byId("to-run").hidden = status.state === "idle";
     byId("to-runs").hidden = shown.runs < 2;
     setText(byId("to-run"), earlier ? "Latest run" : isOver(status) ? "Last run" : "Current run");
@@ -206,18 +205,18 @@ function show() {
     showFrame(run, view);
     const [{ status }, name] = [run, asked("board")];
     if (name !== null) {
-        const known = fleetBoard?.name === name && hasFleet(run) ? fleetBoard : undefined;
+        const known = fleetBoard?.name === name && knowsModels(run) ? fleetBoard : undefined;
         showTitle(name, known && [known.states[0].mood, known.states[0].text]);
         showBoardModels(run, known);
         showBoard(status.job === "" ? "" : runName(run), standings(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
     }
     else if (view === "run") {
         const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : undefined;
-        showTitle(runName(run), stateOfRun(run), done);
+        showTitle(runName(run), runState(status), done);
         showRun(run);
     }
     else if (view === "fleet")
-        showTitle("Your fleet", fleetState);
+        showTitle("Your fleet", knowsModels(run) ? fleetState : ["off", "the run is over"]);
     else
         showTitle("All runs");
 }
@@ -237,7 +236,7 @@ function viewOf(shown) {
         return "board";
     if (/^#runs($|\/)/.test(location.hash))
         return "runs";
-    if (!hasFleet(shown) || location.hash === "#run" || asked("run") !== null)
+    if (shown.earlier || location.hash === "#run" || asked("run") !== null)
         return "run";
     return shown.status.serving || location.hash === "#fleet" ? "fleet" : "run";
 }
@@ -262,6 +261,8 @@ async function refresh() {
             fleetState = await refreshFleet(now);
         else if (viewOf(now) === "runs")
             await refreshRuns(now);
+        else if (!now.earlier && !knowsModels(now))
+            await refreshFleet(now);
         noteAnswer();
     }
     catch (error) {

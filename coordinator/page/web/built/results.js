@@ -1,6 +1,6 @@
-import { hasWorstBoard, isDone, isOver, leadsWithAdapted, scoreOf } from "./data.js";
+import { hasWorstBoard, isOver, leadsWithAdapted, scoreOf } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
-import { capital, count, falseAlarmCount, figure, fileName, findings, measured, number, percent, result, signet, wrongOf } from "./words.js";
+import { capital, count, falseAlarmCount, figure, fileName, findings, measured, number, percent, recallText, result, signet, wrongOf } from "./words.js";
 const classesListed = 20;
 function isOfOwnModels(q) {
     return q.evaluated_boards > 0 && leadsWithAdapted(q) && falseAlarmCount(q) === "";
@@ -10,13 +10,13 @@ export function sharedMark(q) {
 }
 function headline({ quality: q }) {
     if (falseAlarmCount(q) !== "")
-        return `False alarms: ${falseAlarmCount(q)} normal samples`;
+        return `False alarms: ${falseAlarmCount(q)} normal samples${recallText(q)}`;
     if (q.evaluated_boards > 0 && q.classes === 1 && !q.is_of_faults)
         return "Untested: all held-out samples have one class";
     const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
     const score = measured(isOfOwnModels(q) ? scoreOf(q, "adapted_") : q, q.targets, wrongOf(q));
     const model = isOfOwnModels(q) ? " (adapted models)" : sharedMark(q);
-    return score === null ? "Check it before you use it" : `${capital(score.name)} on ${source}: ${figure(score, q.targets).replace(" %", "\u00a0%")}${model}`;
+    return score === null ? "Check it before you use it" : `${capital(score.name)} on ${source}: ${figure(score, q.targets).replace(" %", "\u00a0%")}${model}${recallText(q)}`;
 }
 function faultsText({ weakest_recall: recall }) {
     return recall === null ? "" : `It finds each fault of this run in ${recall < 1 ? `at least ${String(Math.floor(100 * recall))} %` : "all"} of the measured rows.`;
@@ -66,9 +66,9 @@ function showQuality(run, boards) {
     const word = headline(run.status);
     const weak = boards.filter(({ isWeak }) => isWeak);
     const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.`];
-    if (evaluated && run.status.withheld !== "")
+    if (evaluated && run.status.standing === "withheld")
         showAnswer("quality", "off", word, ["These figures cover only the boards and classes that this run had.", ...q.warnings, ...worse].join(" "));
-    else if (evaluated && isDone(run.status) && !run.good)
+    else if (evaluated && run.status.standing === "not_useful")
         showAnswer("quality", "bad", word, worse.join(" "));
     else if (q.warnings.length > 0)
         showAnswer("quality", "", word, [...q.warnings, ...worse].join(" "));
@@ -95,6 +95,8 @@ function useOfModel(run) {
         return ["It was offered to the boards. The fleet's view shows which of them use it."];
     if (run.users > 0)
         return [`It is in use on ${count(run.users, "board")}.`];
+    if (run.status.standing === "declined")
+        return ["The boards have declined it."];
     if (!run.good)
         return ["It was not offered to the boards automatically."];
     return serving && /^\d+$/.test(id) ? ["To go back to it: ", command(signet(run, `deploy ${id} --force`))] : [];

@@ -1,6 +1,6 @@
 import { askComparison, askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, trafficOf } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { bytes, count, date, falseAlarmCount, figure, fileName, measured, percent, result, runState, time, wrongOf } from "./words.js";
+import { bytes, count, date, falseAlarmCount, figure, fileName, measured, percent, recallText, result, runState, time, wrongOf } from "./words.js";
 const listed = 6;
 const longText = 50;
 const runsPerRefresh = 20;
@@ -31,8 +31,8 @@ function runResult(run) {
     if (run.is_untested)
         return "untested";
     if (falseAlarmCount(run) !== "")
-        return `false alarms ${falseAlarmCount(run)}`;
-    return result(scoreInUse(run), run.targets, wrongOf(run)) + (leadsWithAdapted(run) ? ", adapted" : "");
+        return `false alarms ${falseAlarmCount(run)}${recallText(run)}`;
+    return result(scoreInUse(run), run.targets, wrongOf(run)) + (leadsWithAdapted(run) ? ", adapted" : "") + recallText(run);
 }
 function classResult({ name, accuracy }, run) {
     if (!run.is_of_faults || accuracy === null)
@@ -44,7 +44,7 @@ function row(run, isSelected) {
     box.type = "checkbox";
     box.value = run.id;
     box.defaultChecked = isSelected;
-    const [mood, state] = runState(run, run.good);
+    const [mood, state] = runState(run);
     const about = [run.withheld, mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
     if (!run.is_of_faults && (run.trivial_accuracy !== null || run.trivial_loss !== null))
         about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
@@ -87,7 +87,7 @@ async function compare() {
     const line = (label, cell) => tableRow(label, chosen.map(cell));
     const rows = [
         line("Job", (run) => run.job),
-        line("State", (run) => make("td", ...runState(run, run.good))),
+        line("State", (run) => make("td", ...runState(run))),
         ...(chosen.some((run) => run.withheld !== "") ? [textRow("Why it was withheld", found, chosen.map((run) => (run.withheld === "" ? "–" : run.withheld)))] : []),
         line("Result", (run) => runResult(run)),
         ...(chosen.every((run) => run.is_of_faults) ? [] : [line("Trivial answer", (run) => (run.is_of_faults ? "–" : result(scoreOf(run, "trivial_"), run.targets)))]),

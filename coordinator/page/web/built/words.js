@@ -5,19 +5,23 @@ const runStates = {
     collecting: ["busy", "training"],
     ending: ["busy", "ending"],
     ended: ["busy", "ending"],
-    done: ["good", "finished"],
+    done: ["off", "finished"],
     stopped: ["off", "stopped"],
     killed: ["wait", "interrupted"],
     failed: ["bad", "failed"],
     unreadable: ["bad", "unreadable"],
 };
-export function runState({ state, outcome, withheld, round, is_declined: isDeclined }, good) {
+const standings = {
+    nothing_to_learn: ["off", "done without a model"],
+    not_useful: ["wait", "no useful model"],
+    withheld: ["wait", "withheld"],
+    in_review: ["busy", "in review"],
+    declined: ["wait", "declined"],
+    good: ["good", "finished"],
+};
+export function runState({ state, outcome, standing }) {
     const known = state === "ended" && outcome !== "" ? outcome : state;
-    if (known === "done" && round === 0)
-        return ["off", "done without a model"];
-    if (isDeclined === true)
-        return ["wait", "declined"];
-    return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
+    return (known === "done" ? standings[standing] : undefined) ?? runStates[known] ?? ["off", state];
 }
 export function signet({ as_service: needsRoot }, words) {
     return `${needsRoot ? "sudo " : ""}signet ${words}`;
@@ -114,6 +118,9 @@ export function falseAlarmCount({ is_of_faults: isOfFaults, false_alarms_in_1000
         return "";
     const exact = (in1000 * samples) / 1000;
     return `${(exact < 1e-6 ? 0 : Math.max(1, Math.round(exact))).toLocaleString("en")} of ${samples.toLocaleString("en")}`;
+}
+export function recallText({ is_of_faults: isOfFaults, weakest_recall: recall }) {
+    return isOfFaults && recall !== null ? `, weakest recall ${String(Math.floor(100 * recall))}\u00a0%` : "";
 }
 function falseAlarms(in1000, of) {
     const [figure, counted] = [per1000(in1000 < 1e-9 ? 0 : in1000), falseAlarmCount(of)];

@@ -102,7 +102,17 @@ export function trafficOf({ bytes_up_per_agent: up, bytes_down_per_agent: down }
   return up === null || down === null ? null : up + down;
 }
 
-export interface Status extends Traffic, Score<"best_"> {
+/** What has become of a run's model; the coordinator decides it. "": the run has not finished. */
+export interface Judged {
+  standing: "" | "failed" | "nothing_to_learn" | "not_useful" | "withheld" | "in_review" | "declined" | "good";
+  good: boolean;
+  withheld: string;
+  /** What a deployment would give up. */
+  losses: string;
+  declined_by: string[];
+}
+
+export interface Status extends Judged, Traffic, Score<"best_"> {
   id: string;
   serving: boolean;
   problem: string;
@@ -124,7 +134,6 @@ export interface Status extends Traffic, Score<"best_"> {
   training_s: number;
   ended: string;
   outcome: string;
-  withheld: string;
   continued: string;
   quality: Quality;
   holdout_share: number | null;
@@ -219,13 +228,12 @@ export interface Board {
 }
 
 /** An entry of `signet runs --json`; the last two keys only come in a comparison. */
-export interface RunResult extends Findings, Traffic, Score, Score<"trivial_">, Score<"worst_">, Score<"adapted_"> {
+export interface RunResult extends Judged, Findings, Traffic, Score, Score<"trivial_">, Score<"worst_">, Score<"adapted_"> {
   id: string;
   job: string;
   state: string;
   ended: string;
   outcome: string;
-  withheld: string;
   continued: string;
   time: number;
   round: number;
@@ -234,8 +242,6 @@ export interface RunResult extends Findings, Traffic, Score, Score<"trivial_">, 
   targets: string[];
   verdict: Verdict;
   warnings: string[];
-  good: boolean;
-  is_declined: boolean;
   worst_board: string;
   model: string;
   result_model: string;
@@ -287,6 +293,8 @@ export interface FleetBoard {
   connected: boolean;
   heard: number | null;
   failure: string;
+  /** Those whose models it still has. */
+  retired_jobs: string[];
   /** Those that need action, the worst first. */
   problems: string[];
   /** One for each of those, or else one for its connection. */
@@ -312,11 +320,6 @@ export interface Fleet {
 /** Without a mistake, no board is the worst. */
 export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy }: Quality | RunResult): boolean {
   return board !== "" && (accuracy ?? 0) < 1 - 1e-9;
-}
-
-/** `outcome` tells how a run ended that the coordinator has not closed yet. */
-export function isDone({ state, outcome }: Status): boolean {
-  return [state, outcome].includes("done");
 }
 
 export function isOver({ state }: Status): boolean {

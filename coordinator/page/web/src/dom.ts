@@ -44,6 +44,11 @@ export function command(words: string): HTMLElement {
   return make("code", "command", words);
 }
 
+/** A text of the coordinator, with its `commands` as such. A 'quoted name' is the user's text, and may have any character. */
+export function prose(text: string, typed = command): (string | HTMLElement)[] {
+  return text.split(/((?<!\w)'[^']*'(?!\w)|`[^`]+`)/).map((part, i) => (i % 2 === 1 && part.startsWith("`") ? typed(part.slice(1, -1)) : part));
+}
+
 /** Leaves a text alone that is right already, so that a selection and a screen reader's place stay. */
 export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
@@ -91,5 +96,5 @@ export function showFacts(list: HTMLElement, facts: [string, string][]): void {
 export function showAnswer(id: string, mood: string, word: string, why: string): void {
   const box = byId(id);
   setWord(child(box, ".word"), mood, word);
-  setText(child(box, ".why"), why);
+  update(child(box, ".why"), why === "" ? [] : [join("span", "", ...prose(why))]);
 }

@@ -1,6 +1,6 @@
 // Problems and their remedies, in the words of the coordinator.
-import { isDone, isOver, type JobHealth, type Problem, type Run } from "./data.js";
-import { byId, command, join, make, update } from "./dom.js";
+import { isOver, type JobHealth, type Problem, type Run } from "./data.js";
+import { byId, command, join, make, prose, update } from "./dom.js";
 import { capital, signet } from "./words.js";
 
 /** Each remedy stands once. */
@@ -9,7 +9,7 @@ export function remedyLines(run: Run, problems: Problem[]): HTMLElement[] {
   const remedies = new Map(problems.filter(({ remedy }) => remedy !== "").map((one) => [one.remedy + one.command, one]));
   // A board's own reason may name a command too.
   return [...remedies.values()].map(({ remedy, command: words }) =>
-    join("p", "", ...remedy.split("`").map((part, i) => (i % 2 === 0 ? part : typed(part))), ...(words === "" ? [] : [": ", typed(words)])));
+    join("p", "", ...prose(remedy, typed), ...(words === "" ? [] : [": ", typed(words)])));
 }
 
 /** The health of the run's job, unless a later run has ended since. */
@@ -17,24 +17,21 @@ function healthAfter({ status }: Run): JobHealth | undefined {
   return isOver(status) ? status.jobs.find(({ name, last_run: last }) => name === status.job && last === status.id) : undefined;
 }
 
-/** A run that was offered may still be the reason why its job needs attention. */
-export function isBlamed(run: Run): boolean {
-  return healthAfter(run)?.problems.some(({ problem, needs_action: needsAction }) => problem === "bad_run" && needsAction) === true;
-}
-
-function notOfferedLines(run: Run, health: JobHealth | undefined): HTMLElement[] {
-  const { withheld, quality } = run.status;
+/** Why the boards do not get the model of a finished run; nothing if they do. */
+function standingLines({ status: { standing, withheld, losses, declined_by: declinedBy, quality } }: Run): HTMLElement[] {
+  if (standing === "declined") return [make("h2", "wait", "The boards have declined this model"), make("p", "reason", `It was declined by ${declinedBy.length === 0 ? "most boards" : declinedBy.join(", ")}.`)];
+  if (standing !== "withheld" && standing !== "not_useful") return [];
   const useless = quality.warnings.length === 0 ? "It is not clearly better than the trivial answer." : quality.warnings.join(" ");
-  const losses = health?.losses ?? (withheld === "" ? "" : "whatever it lacks");
   return [
     make("h2", "wait", "This model was not offered to the boards"),
-    make("p", "reason", withheld === "" ? useless : `${capital(withheld)}.`),
+    join("p", "reason", ...prose(standing === "withheld" ? `${capital(withheld)}.` : useless)),
     ...(losses === "" ? [] : [make("p", "losses", `Deploying it would give up ${losses}.`)]),
   ];
 }
 
 function causeLines(run: Run, health: JobHealth | undefined): HTMLElement[] {
-  if (isDone(run.status) && !run.good && run.status.round > 0) return notOfferedLines(run, health);
+  const lines = standingLines(run);
+  if (lines.length > 0) return lines;
   const cause = health?.healthy === false ? health.text : run.problems.map(({ text }) => text).join("; ");
   return cause === "" ? [] : [make("h2", "wait", "The job needs attention"), make("p", "", capital(cause))];
 }

@@ -1,10 +1,10 @@
 // The card of one job: its health, its result night by night, and its boards.
 import { Chart } from "./chart.js";
-import { isOver, scoreInUse, scoreOf, type Fleet, type JobHealth, type Run, type RunResult } from "./data.js";
-import { boardAddress, byId, child, join, link, make, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { isOver, scoreInUse, scoreOf, type Fleet, type Run, type RunResult } from "./data.js";
+import { boardAddress, byId, child, join, link, make, prose, runLink, setText, setWord, showFacts, update } from "./dom.js";
 import { remedyLines } from "./health.js";
 import { modelTable, reasons, runOf } from "./models.js";
-import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, runState, wrongOf, type Measured } from "./words.js";
+import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, recallText, runState, wrongOf, type Measured } from "./words.js";
 
 export const listedAtFirst = 12;
 const listedPerClick = 100;
@@ -24,18 +24,18 @@ function scoreOfNight(run: RunResult): Measured | null {
 }
 
 /** The finished runs that have the same measure as the last one. */
-function nightsOf(runs: RunResult[], health: JobHealth | undefined): Night[] {
+function nightsOf(runs: RunResult[]): Night[] {
   const nights = runs.flatMap((run) => {
     const [score, trivial] = [scoreOfNight(run), measured(scoreOf(run, "trivial_"), run.targets)];
     if (run.state !== "done" || run.is_untested || score === null) return [];
-    return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.is_declined || run.id === health?.good_run }];
+    return [{ run, score, trivial: trivial?.name === score.name ? trivial.value : null, offered: run.good || run.standing === "declined" }];
   });
   return nights.filter(({ score }) => score.name === nights.at(-1)?.score.name).slice(-nightsShown);
 }
 
 function verdictText({ run, score, trivial }: Night): string {
-  if (falseAlarmCount(run) !== "") return `has false alarms in ${falseAlarmCount(run)} normal samples`;
-  if (run.is_of_faults) return `has ${figure(score)} ${score.name}`;
+  if (falseAlarmCount(run) !== "") return `has false alarms in ${falseAlarmCount(run)} normal samples${recallText(run)}`;
+  if (run.is_of_faults) return `has ${figure(score)} ${score.name}${recallText(run)}`;
   const leads = trivial === null || score.value > trivial === score.isShare;
   if (run.verdict === "") return "has no trivial answer to beat";
   if (run.verdict === "better") return `is better than the trivial answer${leads ? "" : " on at least half of the boards"}`;
@@ -47,10 +47,11 @@ function verdictText({ run, score, trivial }: Night): string {
 function verdictLine(run: RunResult, night: Night | undefined, isSick: boolean, hasAlarms: boolean): HTMLElement {
   const subject = runLink(run.id, `Run ${run.id}`);
   if (night === undefined) return join("span", "", subject, run.is_untested ? " is untested, because all held-out samples have one class." : " was not evaluated.");
-  if (run.is_declined) return join("span", isSick ? "wait" : "", subject, ` ${verdictText(night)}, but the boards have declined it.`);
+  if (run.standing === "declined") return join("span", isSick ? "wait" : "", subject, ` ${verdictText(night)}, but the boards have declined it.`);
   if (!night.offered) return join("span", isSick ? "wait" : "", subject, ` ${verdictText(night)}. It was not offered to the boards.`);
-  const isGood = run.is_of_faults ? run.warnings.length === 0 && !hasAlarms : run.verdict === "better";
-  return join("span", isGood ? "good" : "", subject, ` ${verdictText(night)}.`);
+  // A warning may doubt the very verdict, so it is not hidden below a green line.
+  const isGood = run.warnings.length === 0 && (run.is_of_faults ? !hasAlarms : run.verdict === "better");
+  return join("span", isGood ? "good" : "", subject, ` ${verdictText(night)}${run.warnings.length === 0 ? "" : `, but has ${count(run.warnings.length, "warning")} in the notes`}.`);
 }
 
 /** What the chart would show of this night. */
@@ -63,11 +64,11 @@ function figuresOf({ run, score, trivial }: Night): [string, string][] {
 
 /** The run in progress, or a last one that has not finished. */
 function openRunLines(current: Run, job: string, last: RunResult | undefined, isSick: boolean): HTMLElement[] {
-  const { status, good } = current;
+  const { status } = current;
   const isOpen = status.job === job && !isOver(status);
   const run = isOpen ? status : last;
   if (run === undefined || run.state === "done") return [];
-  const [mood, state] = runState(run, good);
+  const [mood, state] = runState(run);
   const line = join("p", "", runLink(run.id, `Run ${run.id}`), ": ", make("span", isOpen || isSick ? mood : "", state));
   if (!isOpen || status.round === 0 || status.ended !== "") return [line];
   line.append(`, ${progress(current)}`);
@@ -83,7 +84,6 @@ export class JobCard {
 
   /** The card named "" has the boards that belong to no job yet. */
   constructor(readonly name: string) {
-    setText(this.part("h2"), name === "" ? "Boards without a model" : name);
     this.part("button").addEventListener("click", () => {
       this.listed = this.hasAll ? listedAtFirst : this.listed + listedPerClick;
     });
@@ -92,7 +92,8 @@ export class JobCard {
   /** `runs` are those of this job, by their time; `fleet` has its boards. */
   show(run: Run, runs: RunResult[], fleet: Fleet): void {
     const health = run.status.jobs.find(({ name }) => name === this.name);
-    const [nights, isSick] = [nightsOf(runs, health), health?.healthy === false];
+    const [nights, isSick] = [nightsOf(runs), health?.healthy === false];
+    setText(this.part("h2"), this.name !== "" ? this.name : fleet.boards.some(({ retired_jobs: retired }) => retired.length > 0) ? "Boards without a current job" : "Boards without a model");
     this.element.hidden = this.name === "" && fleet.matching === 0;
     this.element.classList.toggle("sick", isSick);
     setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" || fleet.reconnecting ? "" : "✓ training is healthy");
@@ -151,7 +152,7 @@ export class JobCard {
     // A short table says this by itself.
     const models = matching <= listedAtFirst ? [] : inUse.filter(({ job }) => job === this.name);
     update(this.part(".in-use"), models.map((model, i) => join("span", "", i === 0 ? "In use: " : ", ", runOf(model), ` on ${count(model.boards, "board")}`)));
-    const notes = [...(last?.warnings ?? []).map((text) => join("p", "note", make("b", "", `Run ${last?.id ?? ""}: `), text)), ...reasons(boards, this.name)];
+    const notes = [...(last?.warnings ?? []).map((text) => join("p", "note", make("b", "", `Run ${last?.id ?? ""}: `), ...prose(text))), ...reasons(boards, this.name)];
     this.part("details").hidden = notes.length === 0;
     setText(this.part("summary"), `Reasons and notes (${String(notes.length)})`);
     update(this.part("details div"), notes);

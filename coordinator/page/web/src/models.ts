@@ -1,6 +1,6 @@
 // The models on the boards: a table for each job, and the view of one board.
 import type { FleetBoard, FleetModel, Run } from "./data.js";
-import { boardAddress, byId, join, link, make, runLink, table, tableRow, update } from "./dom.js";
+import { boardAddress, byId, join, link, make, prose, runLink, table, tableRow, update } from "./dom.js";
 import { remedyLines } from "./health.js";
 import { capital, count, date, figure, measured, number, result, time, type Wrong } from "./words.js";
 
@@ -8,7 +8,8 @@ export function runOf({ id, listed }: { id: string; listed: boolean }): HTMLElem
   return listed ? runLink(id, `run ${id}`) : make("span", "", `run ${id}`);
 }
 
-function inUse(model: FleetModel | undefined): (string | HTMLElement)[] {
+function inUse(model: FleetModel | undefined, retired: string[] = []): (string | HTMLElement)[] {
+  if (model === undefined && retired.length > 0) return [`of the retired job${retired.length === 1 ? "" : "s"} ${retired.join(", ")}`];
   if (model === undefined || model.id === "") return [model?.state === "private" ? "not known" : "no model"];
   const since = model.since ?? 0;
   return [runOf(model), make("span", "age note", since === 0 ? "" : `, in use for ${time(Math.max(0, Date.now() / 1000 - since))}`)];
@@ -56,7 +57,7 @@ function troubles({ failure, problems, connected, heard }: FleetBoard): string[]
 export function reasons(boards: FleetBoard[], job: string): HTMLElement[] {
   return boards.flatMap((board) => {
     const texts = [...board.models.filter((model) => model.job === job).flatMap((model) => [offerText(model), ...alarmTexts(model)]), ...troubles(board)].filter((text) => text !== "");
-    return texts.length === 0 ? [] : [join("p", "note", make("b", "", `${board.name}: `), texts.join(". "))];
+    return texts.length === 0 ? [] : [join("p", "note", make("b", "", `${board.name}: `), ...prose(texts.join(". ")))];
   });
 }
 
@@ -72,7 +73,7 @@ export function modelTable(boards: FleetBoard[], job: string): HTMLElement {
     const [model, score = null] = [models[i], scores[i]];
     const [live, trivial] = [model?.live_error ?? null, model?.live_trivial_error ?? null];
     const blamed = !isInaccurate(board, model) ? "" : live !== null && live > (trivial ?? Infinity) ? "live" : "score";
-    const cells = [join("td", "figure", ...inUse(model))];
+    const cells = [join("td", "figure", ...inUse(model, job === "" ? board.retired_jobs : []))];
     // A model from before a change of the job may have another measure.
     if (measure !== undefined) cells.push(make("td", blamed === "score" ? "bad" : "", score === null ? "–" : `${score.name === measure ? "" : `${score.name} `}${figure(score)}`));
     if (hasLive) cells.push(make("td", blamed === "live" ? "figure bad" : "figure", live === null ? "–" : `${number(live)} / ${number(trivial)}`));

@@ -6,7 +6,7 @@ import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } fro
 import { NoAnswer, askBoard, askFleet, askRun, isOver, trafficOf, type Board, type FleetBoard, type Mood, type Run } from "./data.js";
 import { byId, setText, setWord, showAnswer } from "./dom.js";
 import { refreshFleet } from "./fleet.js";
-import { isBlamed, showAttention } from "./health.js";
+import { showAttention } from "./health.js";
 import { showBoardModels } from "./models.js";
 import { sharedMark, showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
@@ -52,10 +52,6 @@ function showLearning({ learning, status }: Run): void {
   showAnswer("learning", mood, word, capital(learning.text));
 }
 
-function stateOfRun(shown: Run): [RunMood, string] {
-  return shown.good && isBlamed(shown) ? ["wait", "needs attention"] : runState(shown.status, shown.good);
-}
-
 function nextStep(shown: Run, state: string): string {
   if (!shown.status.serving || !isOver(shown.status)) return "";
   if (!["stopped", "interrupted"].includes(state)) return shown.earlier ? "" : `Begin another run with: ${signet(shown, "start JOB")}`;
@@ -70,12 +66,12 @@ function showWaiting(shown: Run): void {
     showAnswer("waiting", mood, capital(word), why.filter((part) => part !== "").map(capital).join(". "));
   };
   byId("waiting").hidden = status.state === "idle";
-  const [mood, state] = stateOfRun(shown);
+  const [mood, state] = runState(status);
   const last = rounds.elapsed_s.length - 1;
   const passed = (rounds.elapsed_s[last] ?? 0) - (rounds.elapsed_s[0] ?? 0);
   const pace = passed >= 2 ? last / passed : status.round / Math.max(status.training_s, 1e-3);
   if (status.ended !== "" || status.state === "starting") {
-    const kept = good || earlier || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
+    const kept = good || earlier || status.standing === "declined" || mood === "busy" || !isOver(status) ? "" : "The boards keep their models";
     say(mood, state, status.ended === state ? "" : status.ended, kept, ...(status.withheld === "" ? status.slow_boards : []), rule, nextStep(shown, state));
   } else if (status.waiting !== "" && (stands || status.state !== "collecting")) {
     // While all goes well each round waits a moment for its last votes.
@@ -98,7 +94,7 @@ function showTakingPart({ status }: Run, all: Standing[]): void {
 }
 
 /** Without `serve`, the boards take the model after the page's last update, so that their state is not known. */
-function hasFleet({ status, earlier }: Run): boolean {
+function knowsModels({ status, earlier }: Run): boolean {
   return !earlier && (status.serving || !isOver(status));
 }
 
@@ -125,7 +121,9 @@ function showProgress(shown: Run): void {
   bar.hidden = isOver(status) || status.ended !== "";
   bar.max = Math.max(1, status.rounds);
   bar.value = status.round;
-  const rest = left === null ? "" : `, about ${time(left)} left`;
+  // Rounds that usually take less than a second now stand still.
+  const isStalled = stands && status.waiting !== "" && (left ?? 0) < status.rounds - status.round;
+  const rest = left === null || isStalled ? "" : `, about ${time(left)} left`;
   const early = status.ended === "" && status.rounds < planned ? `. It will end early, after round ${status.rounds.toLocaleString("en")}, because its result has stopped improving.` : "";
   setText(byId("progress-text"), `${progress(shown)}, ${time(status.training_s)} of training${rest}${early}`);
 }
@@ -201,7 +199,8 @@ function showTitle(title: string, [mood, state]: [RunMood, string] = ["off", ""]
 function showFrame(shown: Run, view: View): void {
   const { status, earlier, disk } = shown;
   for (const link of ["fleet", "run", "runs"]) byId(`to-${link}`).ariaCurrent = String(link === view && !earlier);
-  byId("to-fleet").hidden = !status.serving && !hasFleet(shown);
+  byId("to-fleet").hidden = !status.serving && earlier;
+  byId("fleet-ended").hidden = knowsModels(shown);
   byId("to-run").hidden = status.state === "idle";
   byId("to-runs").hidden = shown.runs < 2;
   setText(byId("to-run"), earlier ? "Latest run" : isOver(status) ? "Last run" : "Current run");
@@ -223,15 +222,15 @@ function show(): void {
   showFrame(run, view);
   const [{ status }, name] = [run, asked("board")];
   if (name !== null) {
-    const known = fleetBoard?.name === name && hasFleet(run) ? fleetBoard : undefined;
+    const known = fleetBoard?.name === name && knowsModels(run) ? fleetBoard : undefined;
     showTitle(name, known && [known.states[0].mood, known.states[0].text]);
     showBoardModels(run, known);
     showBoard(status.job === "" ? "" : runName(run), standings(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
   } else if (view === "run") {
     const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : undefined;
-    showTitle(runName(run), stateOfRun(run), done);
+    showTitle(runName(run), runState(status), done);
     showRun(run);
-  } else if (view === "fleet") showTitle("Your fleet", fleetState);
+  } else if (view === "fleet") showTitle("Your fleet", knowsModels(run) ? fleetState : ["off", "the run is over"]);
   else showTitle("All runs");
 }
 
@@ -250,7 +249,7 @@ function asked(kind: "board" | "run"): string | null {
 function viewOf(shown: Run): View {
   if (asked("board") !== null) return "board";
   if (/^#runs($|\/)/.test(location.hash)) return "runs";
-  if (!hasFleet(shown) || location.hash === "#run" || asked("run") !== null) return "run";
+  if (shown.earlier || location.hash === "#run" || asked("run") !== null) return "run";
   return shown.status.serving || location.hash === "#fleet" ? "fleet" : "run";
 }
 
@@ -274,6 +273,8 @@ async function refresh(): Promise<void> {
     if (name !== null) await refreshBoard(name, now);
     else if (viewOf(now) === "fleet") fleetState = await refreshFleet(now);
     else if (viewOf(now) === "runs") await refreshRuns(now);
+    // The coordinator is about to end, and the link to the fleet must still lead somewhere.
+    else if (!now.earlier && !knowsModels(now)) await refreshFleet(now);
     noteAnswer();
   } catch (error) {
     if (isOutdated()) return;

@@ -1,8 +1,8 @@
 // The result of a run: quality, model file, classes, and data that differ.
-import { hasWorstBoard, isDone, isOver, leadsWithAdapted, scoreOf, type ClassResult, type Quality, type Run, type Score, type Status } from "./data.js";
+import { hasWorstBoard, isOver, leadsWithAdapted, scoreOf, type ClassResult, type Quality, type Run, type Score, type Status } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
 import type { Standing } from "./standing.js";
-import { capital, count, falseAlarmCount, figure, fileName, findings, measured, number, percent, result, signet, wrongOf } from "./words.js";
+import { capital, count, falseAlarmCount, figure, fileName, findings, measured, number, percent, recallText, result, signet, wrongOf } from "./words.js";
 
 const classesListed = 20;
 
@@ -17,12 +17,12 @@ export function sharedMark(q: Quality): string {
 }
 
 function headline({ quality: q }: Status): string {
-  if (falseAlarmCount(q) !== "") return `False alarms: ${falseAlarmCount(q)} normal samples`;
+  if (falseAlarmCount(q) !== "") return `False alarms: ${falseAlarmCount(q)} normal samples${recallText(q)}`;
   if (q.evaluated_boards > 0 && q.classes === 1 && !q.is_of_faults) return "Untested: all held-out samples have one class";
   const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
   const score = measured(isOfOwnModels(q) ? scoreOf(q, "adapted_") : q, q.targets, wrongOf(q));
   const model = isOfOwnModels(q) ? " (adapted models)" : sharedMark(q);
-  return score === null ? "Check it before you use it" : `${capital(score.name)} on ${source}: ${figure(score, q.targets).replace(" %", "\u00a0%")}${model}`;
+  return score === null ? "Check it before you use it" : `${capital(score.name)} on ${source}: ${figure(score, q.targets).replace(" %", "\u00a0%")}${model}${recallText(q)}`;
 }
 
 /** For a result without warnings, in which every fault is measured, and found in most of its rows. */
@@ -67,8 +67,8 @@ function showQuality(run: Run, boards: Standing[]): void {
   const weak = boards.filter(({ isWeak }) => isWeak);
   const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.`];
   // The reason for a missing offer stands above the figures. Otherwise, warnings are only notes.
-  if (evaluated && run.status.withheld !== "") showAnswer("quality", "off", word, ["These figures cover only the boards and classes that this run had.", ...q.warnings, ...worse].join(" "));
-  else if (evaluated && isDone(run.status) && !run.good) showAnswer("quality", "bad", word, worse.join(" "));
+  if (evaluated && run.status.standing === "withheld") showAnswer("quality", "off", word, ["These figures cover only the boards and classes that this run had.", ...q.warnings, ...worse].join(" "));
+  else if (evaluated && run.status.standing === "not_useful") showAnswer("quality", "bad", word, worse.join(" "));
   else if (q.warnings.length > 0) showAnswer("quality", "", word, [...q.warnings, ...worse].join(" "));
   else if (!evaluated) showAnswer("quality", "off", "Not known", whyNotEvaluated(run.status));
   else if (weak.length > 0) showAnswer("quality", "wait", word, worse.join(" "));
@@ -88,6 +88,7 @@ function useOfModel(run: Run): (string | HTMLElement)[] {
   const { id, serving } = run.status;
   if (run.good && !run.earlier) return ["It was offered to the boards. The fleet's view shows which of them use it."];
   if (run.users > 0) return [`It is in use on ${count(run.users, "board")}.`];
+  if (run.status.standing === "declined") return ["The boards have declined it."];
   if (!run.good) return ["It was not offered to the boards automatically."];
   return serving && /^\d+$/.test(id) ? ["To go back to it: ", command(signet(run, `deploy ${id} --force`))] : [];
 }

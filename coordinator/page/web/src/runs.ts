@@ -1,7 +1,7 @@
 // The list of runs, and the comparison of those that are selected.
 import { askComparison, askRuns, hasWorstBoard, leadsWithAdapted, scoreInUse, scoreOf, trafficOf, type BoardResult, type ClassResult, type Run, type RunResult } from "./data.js";
 import { byId, downloadLink, join, make, runLink, setText, table, tableRow, update } from "./dom.js";
-import { bytes, count, date, falseAlarmCount, figure, fileName, measured, percent, result, runState, time, wrongOf } from "./words.js";
+import { bytes, count, date, falseAlarmCount, figure, fileName, measured, percent, recallText, result, runState, time, wrongOf } from "./words.js";
 
 const listed = 6;
 const longText = 50;
@@ -38,8 +38,8 @@ function boardVotes({ name, votes, mismatch }: BoardResult): [string, string][] 
 
 function runResult(run: RunResult): string {
   if (run.is_untested) return "untested";
-  if (falseAlarmCount(run) !== "") return `false alarms ${falseAlarmCount(run)}`;
-  return result(scoreInUse(run), run.targets, wrongOf(run)) + (leadsWithAdapted(run) ? ", adapted" : "");
+  if (falseAlarmCount(run) !== "") return `false alarms ${falseAlarmCount(run)}${recallText(run)}`;
+  return result(scoreInUse(run), run.targets, wrongOf(run)) + (leadsWithAdapted(run) ? ", adapted" : "") + recallText(run);
 }
 
 /** As class_text() of `signet runs`. */
@@ -53,7 +53,7 @@ function row(run: RunResult, isSelected: boolean): HTMLElement {
   box.type = "checkbox";
   box.value = run.id;
   box.defaultChecked = isSelected;
-  const [mood, state] = runState(run, run.good);
+  const [mood, state] = runState(run);
   const about = [run.withheld, mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
   if (!run.is_of_faults && (run.trivial_accuracy !== null || run.trivial_loss !== null)) about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
   if (hasWorstBoard(run)) about.push(`worst board ${run.worst_board}: ${result(scoreOf(run, "worst_"), run.targets, wrongOf(run))}${isAdapted(run) ? " (shared model)" : ""}`);
@@ -98,7 +98,7 @@ async function compare(): Promise<void> {
   const line = (label: string, cell: (run: RunResult) => string | HTMLElement) => tableRow(label, chosen.map(cell));
   const rows = [
     line("Job", (run) => run.job),
-    line("State", (run) => make("td", ...runState(run, run.good))),
+    line("State", (run) => make("td", ...runState(run))),
     ...(chosen.some((run) => run.withheld !== "") ? [textRow("Why it was withheld", found, chosen.map((run) => (run.withheld === "" ? "–" : run.withheld)))] : []),
     line("Result", (run) => runResult(run)),
     ...(chosen.every((run) => run.is_of_faults) ? [] : [line("Trivial answer", (run) => (run.is_of_faults ? "–" : result(scoreOf(run, "trivial_"), run.targets)))]),

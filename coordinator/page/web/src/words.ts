@@ -1,5 +1,5 @@
 // Figures and states in words.
-import type { Findings, Mood, Run, Score } from "./data.js";
+import type { Findings, Judged, Mood, Run, Score } from "./data.js";
 
 /** A run that is in progress is "busy", because only a good run is green. */
 export type RunMood = Mood | "busy";
@@ -11,19 +11,26 @@ const runStates: Record<string, [RunMood, string]> = {
   collecting: ["busy", "training"],
   ending: ["busy", "ending"],
   ended: ["busy", "ending"],
-  done: ["good", "finished"],
+  done: ["off", "finished"],
   stopped: ["off", "stopped"],
   killed: ["wait", "interrupted"],
   failed: ["bad", "failed"],
   unreadable: ["bad", "unreadable"],
 };
 
+const standings: Partial<Record<Judged["standing"], [RunMood, string]>> = {
+  nothing_to_learn: ["off", "done without a model"],
+  not_useful: ["wait", "no useful model"],
+  withheld: ["wait", "withheld"],
+  in_review: ["busy", "in review"],
+  declined: ["wait", "declined"],
+  good: ["good", "finished"],
+};
+
 /** `outcome` tells how a run ended that the coordinator has not closed yet. */
-export function runState({ state, outcome, withheld, round, is_declined: isDeclined }: { state: string; outcome: string; withheld: string; round: number; is_declined?: boolean }, good: boolean): [RunMood, string] {
+export function runState({ state, outcome, standing }: Judged & { state: string; outcome: string }): [RunMood, string] {
   const known = state === "ended" && outcome !== "" ? outcome : state;
-  if (known === "done" && round === 0) return ["off", "done without a model"];
-  if (isDeclined === true) return ["wait", "declined"];
-  return known === "done" && !good ? ["wait", withheld === "" ? "no useful model" : "withheld"] : (runStates[known] ?? ["off", state]);
+  return (known === "done" ? standings[standing] : undefined) ?? runStates[known] ?? ["off", state];
 }
 
 /** A command for the coordinator's machine. */
@@ -144,6 +151,11 @@ export function falseAlarmCount({ is_of_faults: isOfFaults, false_alarms_in_1000
   if (!isOfFaults || in1000 === null) return "";
   const exact = (in1000 * samples) / 1000;
   return `${(exact < 1e-6 ? 0 : Math.max(1, Math.round(exact))).toLocaleString("en")} of ${samples.toLocaleString("en")}`;
+}
+
+/** Follows the result of a job for faults, because a model that never names a fault has no false alarms either. */
+export function recallText({ is_of_faults: isOfFaults, weakest_recall: recall }: Findings): string {
+  return isOfFaults && recall !== null ? `, weakest recall ${String(Math.floor(100 * recall))}\u00a0%` : "";
 }
 
 /** As false_alarms_text() of the coordinator. */
