@@ -72,7 +72,7 @@ Keys make_keys() {
       {"encryption",
        "\"on\": encrypt all traffic and authenticate agents. \"off\": do neither (for trusted "
        "networks only). \"auto\": like \"on\", but on a loopback address under Linux, the "
-       "coordinator admits only its own user and root, without keys."},
+       "coordinator admits only its own user, without keys."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
   keys.text(
       {"fleet",
