@@ -58,10 +58,6 @@ Instant AgentRun::due() const {
       {session_.deadline(), parts_.model.due(), start_missed_at_, trainer_ ? data_.due() : kNever});
 }
 
-void AgentRun::resume_models(const std::string& agent_name) {
-  parts_.model.resume(agent_name, parts_.make_trainer, worker_);
-}
-
 void AgentRun::store_model() {
   parts_.model.store(current_model(), worker_);
 }

@@ -64,8 +64,7 @@ class AgentRun {
   /// as in a run that fails before its first round, or that the board declines.
   bool take_missed_start();
 
-  // See ModelKeeper::resume() and store().
-  void resume_models(const std::string& agent_name);
+  // See ModelKeeper::store().
   void store_model();
   /// After ended() and store_model(): true once all model files are written.
   bool finish_models(bool must_stop);

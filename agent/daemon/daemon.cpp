@@ -84,7 +84,6 @@ ExitCode AgentDaemon::run() {
   route_ = transport_.last_route();
   allowance_ = board_.first(steady_now());
   begin_run();
-  run_->resume_models(config_.name);
   while (phase_ != Phase::Over) turn();
   offers_.close(steady_now());
   return exit_code_of(run_->ended()->ending);

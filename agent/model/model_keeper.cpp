@@ -7,7 +7,6 @@
 #include "agent/model/held_model.hpp"
 #include "agent/model/local_layers.hpp"
 #include "agent/model/run_levels.hpp"
-#include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job_card.hpp"
 #include "core/platform/log.hpp"
@@ -18,52 +17,7 @@ namespace {
 
 constexpr Duration kFirstModel = std::chrono::minutes(1);
 
-/// Runs on the worker.
-void complete_adaptation(const BoardModels& files, const ModelLabels& file,
-                         const std::string& agent_name, const TrainerFactory& make_trainer,
-                         WriteQueue& queue) {
-  log_info("{}: completing the interrupted adaptation of this model", file.path);
-  auto model = load_unfinished(file.path, file.text(kJobToAdaptKey), agent_name, make_trainer);
-  if (!model)
-    return log_warning("{}: the model cannot be adapted for now: {}", file.path,
-                       model.error().message);
-  // The parameters include the board's local layers, and the card of a file marks no layer as
-  // local.
-  WriteQueue::Order order{files, std::move(model->job), std::move(model->shared.card),
-                          std::move(model->shared.parameters), std::move(model->trainer)};
-  if (const std::string start = file.text(kLocalStartKey); !start.empty())
-    order.about.more = {{kLocalStartKey, start}};
-  order.claim = WriteQueue::Claim::InUse;
-  queue.add(std::move(order));
-  queue.write_next();
-}
-
 }  // namespace
-
-void ModelKeeper::resume(const std::string& agent_name, TrainerFactory make_trainer,
-                         Worker& worker) {
-  if (rules_.every == Duration::zero()) return;
-  const BoardModels files(rules_, agent_name);
-  const auto is_finished = [](const ModelLabels& file) {
-    return file.text(kJobToAdaptKey).empty();
-  };
-  std::vector<ModelLabels> unfinished = files.in_use();
-  std::erase_if(unfinished, is_finished);
-  // The process may have ended between the job's file and its copy.
-  if (auto copy = files.newest(); unfinished.empty() && copy && !is_finished(*copy))
-    unfinished.push_back(*std::move(copy));
-  if (unfinished.empty()) return;
-  const auto done = std::make_shared<std::promise<void>>();
-  resumed_ = done->get_future();
-  worker.post([files, unfinished = std::move(unfinished), agent_name,
-               make_trainer = std::move(make_trainer), queue = queue_,
-               done]() -> Worker::Completion {
-    for (const ModelLabels& file : unfinished)
-      complete_adaptation(files, file, agent_name, make_trainer, *queue);
-    done->set_value();
-    return [] {};
-  });
-}
 
 std::function<std::vector<float>()> ModelKeeper::held_start(const Job& job,
                                                             const std::string& agent_name,
@@ -114,8 +68,7 @@ bool ModelKeeper::has_local_layers() const {
 }
 
 bool ModelKeeper::needs_worker() const {
-  return has_local_layers() || job_.training.adapt || resumed_.valid() ||
-         (card_ && card_->has_running_inputs());
+  return has_local_layers() || job_.training.adapt || (card_ && card_->has_running_inputs());
 }
 
 void ModelKeeper::use(RunId run, const Normalisation& normalisation) {
@@ -205,9 +158,7 @@ void ModelKeeper::enqueue(const Current& current, bool is_last, Worker& worker) 
 }
 
 bool ModelKeeper::finish(bool waits) {
-  const bool resumes =
-      resumed_.valid() && resumed_.wait_for(Duration::zero()) != std::future_status::ready;
-  if (waits && (resumes || !queue_->wait_until_empty(Duration::zero()))) return false;
+  if (waits && !queue_->wait_until_empty(Duration::zero())) return false;
   queue_->write_rest();
   return true;
 }
@@ -216,7 +167,6 @@ void ModelKeeper::end_run() {
   card_.reset();
   scores_.reset();
   job_ = {};
-  resumed_ = {};
   due_ = kNever;
   queue_->reopen();
 }

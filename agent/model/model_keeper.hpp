@@ -1,7 +1,6 @@
 #pragma once
 
 #include <functional>
-#include <future>
 #include <memory>
 #include <optional>
 #include <string>
@@ -46,9 +45,6 @@ class ModelKeeper {
   /// After begin(); null unless the job has an external model and held-out samples.
   const std::shared_ptr<ScoreKeeper>& scores() const { return scores_; }
 
-  /// At the start of the process: has the worker complete the adaptations that an earlier process
-  /// has left unfinished.
-  void resume(const std::string& agent_name, TrainerFactory make_trainer, Worker& worker);
   /// Returns a function for another thread that calls held_parameters(); null if the board stores
   /// no models, or the job is private.
   std::function<std::vector<float>()> held_start(const Job& job, const std::string& agent_name,
@@ -93,7 +89,6 @@ class ModelKeeper {
   std::optional<PrivacyPlan> privacy_;
   std::optional<ModelCard> card_;
   Job job_;
-  std::future<void> resumed_;  // valid if resume() has found a file
   std::optional<Normalisation> normalisation_;
   Instant due_ = kNever;
   std::optional<RoundId> written_;  // round of the stored model

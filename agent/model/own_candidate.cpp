@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "agent/model/card_fit.hpp"
 #include "agent/model/own_model.hpp"
-#include "agent/model/unfinished_model.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/text.hpp"

@@ -24,18 +24,6 @@ Candidate candidate_of(const WriteQueue::Order& order) {
   return candidate;
 }
 
-/// After a failure, the file keeps its mark, and the next process tries again.
-void adapt_in_use(const WriteQueue::Order& order, const Trainer* trainer,
-                  const Cancelled& cancelled) {
-  if (trainer == nullptr) return;
-  Candidate candidate = candidate_of(order);
-  candidate.forced = true;
-  const auto load = [&](const Job& /*job*/) {
-    return BoardSamples{{order.trainer, trainer->data()}};
-  };
-  choose_model(std::move(candidate), order.files, load, cancelled);
-}
-
 void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamples& load,
                  const Cancelled& cancelled) {
   if (order.job.privacy.enabled()) {
@@ -59,7 +47,6 @@ void write_order(WriteQueue::Order order, const Trainer* trainer, const LoadSamp
     if (!trainer->put_own_layers(order.parameters))
       return log_info("no model is written: this board has not trained its local layers yet");
   }
-  if (order.claim == Claim::InUse) return adapt_in_use(order, trainer, cancelled);
   const auto in_use = order.files.current(order.job.name);
   const bool same_run = in_use && in_use->run() == order.card.run;
   // A run that is stopped renews only a model of its own.

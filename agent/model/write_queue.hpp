@@ -23,7 +23,6 @@ class WriteQueue {
   enum class Claim {
     None,     ///< no, it needs an offer
     Renewal,  ///< the run has no planned end: yes, after a comparison
-    InUse,    ///< it is that model, which lacks its adaptation; see kJobToAdaptKey
   };
 
   struct Order {

@@ -4,10 +4,10 @@
 
 #include "agent/data/backbone_store.hpp"
 #include "agent/model/board_labels.hpp"
+#include "agent/model/card_fit.hpp"
 #include "agent/model/held_model.hpp"
 #include "agent/model/later_rows.hpp"
 #include "agent/model/local_layers.hpp"
-#include "agent/model/unfinished_model.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/from_text.hpp"
 #include "core/job/job_card.hpp"

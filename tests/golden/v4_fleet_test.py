@@ -122,14 +122,13 @@ class Boards(GoldenTest):
             (saved,) = scene.folder.glob("attic/live/*.error")
             self.assertIn('"later_rows":4', saved.read_text())
 
-    def test_an_agent_completes_the_interrupted_adaptation(self) -> None:
-        before = metadata_of(GOLDEN / "unfinished.safetensors")
+    def test_a_model_whose_adaptation_was_interrupted_predicts(self) -> None:
         with Scene(PROGRAMS, GOLDEN / "data") as scene:
-            file = scene.folder / "attic.regression.safetensors"
-            shutil.copyfile(GOLDEN / "unfinished.safetensors", file)
-            scene.start_agent("attic", "--data", "log.csv")
-            wait_for(lambda: "job_to_adapt" not in metadata_of(file), "the adapted model")
-            self.assert_contains(metadata_of(file), {"run": before["run"], "adapted_from": before["digest"]})
+            shutil.copyfile(GOLDEN / "unfinished.safetensors", scene.folder / "shared.safetensors")
+            self.assertIn("job_to_adapt", metadata_of(scene.folder / "shared.safetensors"))
+            powers = [row["power"] for row in scene.ask("predict", "shared.safetensors", str(GOLDEN / "data/log.csv"))]
+            self.assertEqual(len(powers), 720)
+            self.assertAlmostEqual(powers[0], 616.03, delta=0.1)
 
 
 if __name__ == "__main__":

@@ -3,7 +3,6 @@
 #include "agent/model/local_layers.hpp"
 #include "agent/model/model_keeper.hpp"
 #include "agent/model/own_model.hpp"
-#include "agent/model/unfinished_model.hpp"
 #include "agent/trainer/learner.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job_card.hpp"
@@ -48,7 +47,7 @@ Dataset door_samples(int each = 20, std::vector<std::string> classes = {"shut", 
 
 const Normalisation kScales{{2, 0.5F}, {1.5F, 0.25F}, {}, {}, {"a", "b"}, {"open", "shut"}};
 
-/// A board in the 7th round of a run without a planned end. Each function is a process of its own.
+/// A board in the 7th round of a run without a planned end.
 class AdaptingBoard : public TemporaryFolder {
  public:
   explicit AdaptingBoard(Job of_run = gathering_job(), Dataset own = door_samples())
@@ -60,17 +59,6 @@ class AdaptingBoard : public TemporaryFolder {
   Dataset data;
   std::vector<float> shared;
 
-  /// Writes the files of an agent of 0.11 that ended before it had adapted its first model.
-  void leave_unfinished() const {
-    ModelCard card = model_card(job);
-    card.run = to_hex(5);
-    card.round = 7;
-    add_data(kScales, card);
-    const BoardModels files({.file = file()}, "ada");
-    REQUIRE(files.write(own_model(card, shared, nullptr),
-                        {.more = {{kJobToAdaptKey, canonical_text(job)}}},
-                        BoardModels::Copy::Always));
-  }
   void save_during_run() {
     ModelKeeper keeper = keeper_in_run();
     Worker worker(waker_);
@@ -79,28 +67,10 @@ class AdaptingBoard : public TemporaryFolder {
       keeper.look(Instant(std::chrono::minutes(minute)), {&replica, {}, trainer()}, worker);
     while (!keeper.finish(true)) std::this_thread::yield();
   }
-  /// Returns how often the data were loaded.
-  int restart() {
-    int loads = 0;
-    ModelKeeper keeper({.file = file()});
-    Worker worker(waker_);
-    keeper.resume(
-        "ada",
-        [&](const Job& stored, const std::string& name) -> Result<std::unique_ptr<Trainer>> {
-          ++loads;
-          auto learner = Learner::create(stored, name, data);
-          if (!learner) return learner.error();
-          return std::unique_ptr<Trainer>(std::make_unique<Learner>(*std::move(learner)));
-        },
-        worker);
-    while (!keeper.finish(true)) std::this_thread::yield();
-    return loads;
-  }
 
   std::string file() const { return *this / "m.safetensors"; }
   Bytes content() const { return *read_file(file()); }
   TrainedModel model() const { return *read_model_file(content()); }
-  std::string label(const char* key) const { return read_labels(file())->text(key); }
   /// The result of adapt() for `shared`.
   std::vector<float> expected() const { return *adapt(job, shared, {*trainer()->data(), kScales}); }
 
@@ -138,7 +108,6 @@ TEST_CASE("the files of a board are adapted when a run renews them", "[agent][mo
   CHECK(normalisation_of(model.card) == kScales);
   CHECK(*read_file(board / "m.doors.safetensors") == board.content());
   CHECK(names_in(board.path(), "")->size() == 2);
-  CHECK(board.restart() == 0);
 }
 
 TEST_CASE("a board that cannot adapt keeps the shared model", "[agent][model]") {
@@ -146,7 +115,6 @@ TEST_CASE("a board that cannot adapt keeps the shared model", "[agent][model]") 
   board.save_during_run();
   CHECK(board.model().parameters == board.shared);
   CHECK(board.model().card.adapted_from.empty());
-  CHECK(board.restart() == 0);
 }
 
 TEST_CASE("a diverged model is not adapted, and replaces nothing", "[agent][model]") {
@@ -158,65 +126,12 @@ TEST_CASE("a diverged model is not adapted, and replaces nothing", "[agent][mode
   CHECK(board.content() == before);
 }
 
-TEST_CASE("the next process completes an interrupted adaptation, with the same model",
-          "[agent][model]") {
-  const Job job = gathering_job(GENERATE("", ", trainable = false"));
-  AdaptingBoard whole(job), interrupted(job);
-  whole.save_during_run();
-  interrupted.leave_unfinished();
-  CHECK(interrupted.model().parameters == interrupted.shared);
-  CHECK(interrupted.model().card.adapted_from.empty());
-  CHECK(interrupted.restart() == 1);
-  CHECK(interrupted.model().parameters == whole.model().parameters);
-  CHECK(*read_file(interrupted / "m.doors.safetensors") == interrupted.content());
-  CHECK(interrupted.restart() == 0);
-}
-
-TEST_CASE("an interrupted adaptation waits for data that fit its model", "[agent][model]") {
-  AdaptingBoard board;
-  board.leave_unfinished();
-  const Bytes shared = board.content();
-  for (const Dataset& other : {door_samples(0), door_samples(20, {"up", "down"}),
-                               door_samples(20, {"shut", "open"}, {"b", "c"})}) {
-    board.data = other;
-    CHECK(board.restart() == 1);
-    CHECK(board.content() == shared);
-  }
-  board.data = door_samples();
-  board.restart();
-  CHECK(board.model().parameters == board.expected());
-}
-
-TEST_CASE("a file with the text of another job is not adapted", "[agent][model]") {
-  AdaptingBoard board;
-  board.leave_unfinished();
-  Job other = board.job;
-  other.model.layers.front().units = 5;
-  const auto error = [&](const std::string& text) {
-    const auto model = load_unfinished(board.file(), text, "ada", {});
-    return model ? "" : model.error().message;
-  };
-  CHECK(error(canonical_text(other)) == "the job settings in the file do not match the model");
-  CHECK(error("name = ").starts_with("job_to_adapt:1"));
-}
-
 TEST_CASE("an adapted file has the local layers that the run continues with", "[agent][model]") {
   AdaptingBoard board(gathering_job("", R"(, trainable = "local")"));
   board.save_during_run();
   const std::vector<float> stored = board.model().parameters;
   CHECK(stored != board.shared);
   CHECK(std::equal(stored.begin(), stored.begin() + 6, board.shared.begin()));
-
-  // The file as it is before the adaptation.
-  const Bytes whole = board.content();
-  TrainedModel before = board.model();
-  before.parameters = board.shared;
-  before.card.digest = std::exchange(before.card.adapted_from, "");
-  const Metadata more{{kLocalStartKey, board.label(kLocalStartKey)},
-                      {kJobToAdaptKey, canonical_text(board.job)}};
-  REQUIRE(ModelFiles(board.file(), {}).write(before, {.more = more}));
-  CHECK(board.restart() == 1);
-  CHECK(board.content() == whole);
 }
 
 }  // namespace adapted_files_test

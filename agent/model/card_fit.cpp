@@ -1,13 +1,11 @@
-#include "agent/model/unfinished_model.hpp"
+#include "agent/model/card_fit.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "core/data/dataset.hpp"
 #include "core/data/places.hpp"
 #include "core/export/model_labels.hpp"
 #include "core/job/job_card.hpp"
-#include "core/platform/files/files.hpp"
 
 namespace signet {
 
@@ -41,23 +39,6 @@ Status use_scales_of(const ModelCard& card, const Job& job, Trainer& trainer) {
     return Error{ErrorKind::Mismatch, "no sample belongs to any of the model's classes"};
   trainer.set_normalisation(scales);
   return {};
-}
-
-Result<UnfinishedModel> load_unfinished(const std::string& path, const std::string& job_text,
-                                        const std::string& agent_name,
-                                        const TrainerFactory& make_trainer) {
-  auto job = parse_stored_job(job_text, kJobToAdaptKey);
-  if (!job) return job.error();
-  const auto bytes = read_file(path);
-  auto shared = bytes ? read_model_file(*bytes) : Result<TrainedModel>(bytes.error());
-  if (!shared) return shared.error();
-  if (!job->training.adapt || !is_model_of(*job, shared->card))
-    return Error{ErrorKind::Mismatch, "the job settings in the file do not match the model"};
-  job->data.media.backbone_file = shared->card.data.media.backbone_file;
-  auto trainer = make_trainer(*job, agent_name);
-  if (!trainer) return trainer.error();
-  if (auto used = use_scales_of(shared->card, *job, **trainer); !used) return used.error();
-  return UnfinishedModel{*std::move(job), *std::move(shared), *std::move(trainer)};
 }
 
 }  // namespace signet
