@@ -108,10 +108,7 @@ Status Session::greet() {
   };
   about_.batch = static_cast<std::size_t>(std::max(0.0, number("batch")));
   about_.micro_batches = static_cast<std::size_t>(std::max(0.0, number("micro_batches")));
-  about_.local_steps = static_cast<std::size_t>(std::max(0.0, number("local_steps")));
-  about_.local_rate = number("local_rate");
-  const bool complete = about_.batch > 0 && about_.micro_batches > 0 && about_.local_steps > 0 &&
-                        about_.local_rate >= 0;
+  const bool complete = about_.batch > 0 && about_.micro_batches > 0;
   if (welcome->type == TrainerMessageType::Welcome && complete) return {};
   return Error{ErrorKind::Malformed,
                "the agent sent an invalid welcome message (see docs/trainer.md)"};

@@ -179,9 +179,6 @@ class Trainer:
         if kind != _WELCOME:
             raise SignetError(text)
         about: dict[str, Any] = json.loads(text)
-        if about["local_steps"] > 1:
-            raise SignetError("the agent asks for local steps, which this signet.py does not take; upgrade the agent, "
-                              'and for a slow link set vote.feedback = "rotated" in the job')
         if self._learner:
             self._learner.connect(about["batch"])
         return about
@@ -213,8 +210,7 @@ class Trainer:
     def _send_gradient(self, agent: _Agent, about: dict[str, Any], number: int, seed: int,
                        probe: bool) -> None:
         result = self._gradient(self._received, Round(
-            number, seed, about["batch"], about["micro_batches"], about["local_steps"],
-            about["local_rate"]))
+            number, seed, about["batch"], about["micro_batches"], local_steps=1, local_rate=0))
         if isinstance(result, Part):
             self._send_part(agent, _LAST, number, result)
             return

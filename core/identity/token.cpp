@@ -128,7 +128,7 @@ std::string to_text(const JoinToken& token) {
   const auto append = [&bytes](ByteView more) {
     bytes.insert(bytes.end(), more.begin(), more.end());
   };
-  append_number(bytes, 1, 2);  // Release 0.11 takes them for a second port, which must not be 0.
+  append_number(bytes, 1, 2);  // Readers skip these two bytes.
   append(view_bytes(std::string_view(token.server_key)));
   append(token.secret);
   append_number(bytes, static_cast<std::uint32_t>(token.addresses.size()), 1);

@@ -22,9 +22,6 @@ namespace {
 
 using Builder = flatbuffers::FlatBufferBuilder;
 
-/// The value of the flags that only release 0.11 reads; schemas/README.md lists them.
-constexpr bool kForRelease011 = true;
-
 template <typename T>
 flatbuffers::Optional<T> optional_of(const std::optional<T>& value) {
   return value ? flatbuffers::Optional<T>(*value) : flatbuffers::nullopt;
@@ -84,11 +81,10 @@ Bytes header_of(const Hello& m) {
   const auto body = fb::CreateHello(
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
-      m.data.lines_left_out, optional_of(m.data.held_out), kForRelease011, kForRelease011,
-      magnitude, target_magnitude, m.late, m.job_version, kForRelease011, sizes,
-      m.data.row_interval_ms, m.takes_models, directions, direction_units, empty_tenths,
-      m.data.only_recall, m.data.slow_rows, static_cast<std::uint8_t>(m.data.left_out_percent),
-      m.far);
+      m.data.lines_left_out, optional_of(m.data.held_out), magnitude, target_magnitude, m.late,
+      m.job_version, sizes, m.data.row_interval_ms, m.takes_models, directions, direction_units,
+      empty_tenths, m.data.only_recall, m.data.slow_rows,
+      static_cast<std::uint8_t>(m.data.left_out_percent), m.far);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -113,9 +109,9 @@ Bytes header_of(const Welcome& m) {
   const auto body = fb::CreateWelcome(
       b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, mean, deviation, name,
       target_mean, target_deviation, columns, classes, m.digest, m.holdout, tensors, m.omit_moments,
-      kForRelease011, m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full,
-      units, m.adapt, m.serving, directions, direction_units, m.normalisation.gain, m.terms.secant,
-      m.terms.step, m.terms.reset.value, m.terms.by_tensor);
+      m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full, units, m.adapt,
+      m.serving, directions, direction_units, m.normalisation.gain, m.terms.secant, m.terms.step,
+      m.terms.reset.value, m.terms.by_tensor);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -134,9 +130,9 @@ Bytes header_of(const Vote& m) {
   const auto body =
       fb::CreateVote(b, m.run.value, m.round.value, m.digest, m.local, m.cross, m.loss, m.samples,
                      static_cast<std::uint8_t>(m.abstention), reason, optional_of(m.curvature),
-                     kForRelease011, optional_of(m.agreement), overflows, m.pattern,
-                     optional_of(m.epsilon), optional_of(m.trainer_curvature),
-                     m.history.reset.value, m.history.votes, std::to_underlying(m.hindrance));
+                     optional_of(m.agreement), overflows, m.pattern, optional_of(m.epsilon),
+                     optional_of(m.trainer_curvature), m.history.reset.value, m.history.votes,
+                     std::to_underlying(m.hindrance));
   return wrap<fb::Round>(b, fb::RoundBody::Vote, body.Union(), fb::RoundIdentifier());
 }
 

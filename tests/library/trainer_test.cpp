@@ -51,9 +51,8 @@ class FakeAgent {
     accept();
     Received hello = receive();
     send(TrainerMessageType::Welcome,
-         view_bytes(
-             std::string_view(R"({"job": "line", "agent": "attic", "batch": 64, )"
-                              R"("micro_batches": 2, "local_steps": 1, "local_rate": 0.5})")));
+         view_bytes(std::string_view(R"({"job": "line", "agent": "attic", "batch": 64, )"
+                                     R"("micro_batches": 2})")));
     return hello;
   }
   void close() { connection_.reset(); }

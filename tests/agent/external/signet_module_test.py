@@ -78,7 +78,7 @@ class Refusals(unittest.TestCase):
                 agent.join()
         self.assertEqual({(greeting[2], greeting[5], greeting[6]) for greeting in greetings}, {(HELLO, 3, 10)})
 
-    def test_an_agent_that_wants_local_steps_gets_no_gradient(self):
+    def test_a_welcome_needs_no_local_steps(self):
         with tempfile.TemporaryDirectory() as folder, socket.socket(socket.AF_UNIX) as listener:
             listener.bind(folder + "/agent")
             listener.listen()
@@ -86,19 +86,18 @@ class Refusals(unittest.TestCase):
 
             def ask():
                 connection, _ = listener.accept()
-                with connection, contextlib.suppress(ConnectionResetError):
+                with connection:
                     connection.recv(HEADER.size)
-                    about = json.dumps({"batch": 8, "micro_batches": 1, "local_steps": 5, "local_rate": 0.1}).encode()
+                    about = json.dumps({"batch": 8, "micro_batches": 1}).encode()
                     connection.sendall(HEADER.pack(b"SGNT", 1, WELCOME, 0, 0, 3, 0, 0, 0, len(about)) + about
                                        + HEADER.pack(b"SGNT", 1, TRAIN, 0, 0, 3, 0, 0, 0, 12) + bytes(12))
-                    answers.append(connection.recv(HEADER.size))
+                    answers.append(connection.recv(HEADER.size + 12, socket.MSG_WAITALL))
 
             agent = threading.Thread(target=ask)
             agent.start()
-            with self.assertRaisesRegex(signet.SignetError, 'local steps.*upgrade the agent.*"rotated"'):
-                signet.Trainer(square, 3, 10, path=folder + "/agent").run(1)
+            self.assertEqual(signet.Trainer(square, 3, 10, path=folder + "/agent").run(1), 1)
             agent.join()
-        self.assertFalse(any(answers))
+        self.assertEqual(len(answers[0]), HEADER.size + 12)
 
 
 class Checks(unittest.TestCase):

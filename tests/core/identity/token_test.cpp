@@ -49,11 +49,6 @@ TEST_CASE("the text of a token contains all its fields", "[core][identity]") {
   }
 }
 
-TEST_CASE("a token does not begin with two zero bytes, which 0.11 refuses", "[core][identity]") {
-  // Three letters of base 32 and one bit of the fourth hold them.
-  CHECK_FALSE(to_text(some_token()).starts_with("signet1aaa"));
-}
-
 TEST_CASE("a token's text is letters and digits", "[core][identity]") {
   const std::string text = to_text(some_token());
   CHECK(text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789") == std::string::npos);
