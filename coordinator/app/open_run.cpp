@@ -329,9 +329,7 @@ Result<CoordinatorConfig> read_config(const CoordinatorOptions& options) {
   if (options.config_file) {
     auto text = read_file(*options.config_file);
     if (!text) return text.error();
-    std::vector<std::string> warnings;
-    auto parsed = parse_coordinator_config(to_text(*text), *options.config_file, &warnings);
-    for (const std::string& warning : warnings) log_warning("{}", warning);
+    auto parsed = parse_coordinator_config(to_text(*text), *options.config_file);
     if (!parsed) return parsed.error();
     from_file = std::move(*parsed);
   }

@@ -2,7 +2,6 @@
 
 #include "coordinator/config/config_keys.hpp"
 #include "coordinator/config/page_address.hpp"
-#include "coordinator/config/retired_keys.hpp"
 #include "core/config/daemon_keys.hpp"
 #include "core/config/rules.hpp"
 #include "core/mqtt/broker_address.hpp"
@@ -127,19 +126,13 @@ const config::KeyTable<CoordinatorConfig>& coordinator_keys() {
   return keys;
 }
 
-Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file,
-                                                   std::vector<std::string>* warnings) {
+Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file) {
   auto document = config::parse_document(text, file);
   if (!document) return document.error();
-  const config::Table retired = take_retired_keys(*document);
   CoordinatorConfig config;
   config::Problems problems(file);
   coordinator_keys().read(*document, config, problems);
   if (!problems.none()) return problems.to_error();
-  for (const config::Entry& entry : retired)
-    if (const std::string advice = retire(entry, config); warnings != nullptr)
-      warnings->push_back(file + ":" + std::to_string(entry.line) + ": " + entry.key + ": " +
-                          advice);
   return config;
 }
 

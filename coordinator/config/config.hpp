@@ -38,10 +38,8 @@ struct CoordinatorConfig {
 };
 
 /// Parses the coordinator's configuration file; `file` is only used in errors. Fails with Malformed
-/// and a line "file:line: key: error" for each error. Keys that were removed are ignored, and add
-/// such a line to `warnings`.
-Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file,
-                                                   std::vector<std::string>* warnings = nullptr);
+/// and a line "file:line: key: error" for each error.
+Result<CoordinatorConfig> parse_coordinator_config(std::string_view text, const std::string& file);
 
 /// The state file: as configured, else "<name of the job>.signet" in the working folder.
 std::string state_path(const CoordinatorConfig& config, const Job& job);

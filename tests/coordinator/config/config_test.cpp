@@ -269,34 +269,11 @@ TEST_CASE("the coordinator's command line goes before its file and the file befo
   CHECK(*untouched == file);
 }
 
-TEST_CASE("the keys of the ports that 0.11 had are ignored with a warning",
+TEST_CASE("a port that is no longer used is refused, because it may have turned the encryption on",
           "[coordinator][config]") {
-  std::vector<std::string> warnings;
-  const auto config = parse_coordinator_config(
-      "listen_updates = \"\"\nstate = \"s\"\nlisten_enrolment = \"tcp://*:7\"\n", "c.toml",
-      &warnings);
-  REQUIRE(config);
-  CHECK(config->state == "s");
-  CHECK_FALSE(encrypts(*config));
-  const std::string advice =
-      ": is no longer used, because boards need only the port of `listen`; delete this line";
-  CHECK(warnings == std::vector<std::string>{"c.toml:1: listen_updates" + advice,
-                                             "c.toml:3: listen_enrolment" + advice});
-}
-
-TEST_CASE("a coordinator that encrypted because of listen_updates still does",
-          "[coordinator][config]") {
-  const auto encrypted = [](const std::string& text) {
-    std::vector<std::string> warnings;
-    const auto config = parse_coordinator_config(text, "c.toml", &warnings);
-    REQUIRE((config && warnings.size() == 1));
-    CHECK(warnings[0].ends_with("set encryption = \"on\" to keep the encryption") ==
-          encrypts(*config));
-    return encrypts(*config);
-  };
-  CHECK(encrypted("listen_updates = \"tcp://*:7\"\n"));
-  CHECK_FALSE(encrypted("listen_updates = \"tcp://127.0.0.1:7\"\n"));
-  CHECK_FALSE(encrypted("listen_updates = \"tcp://*:7\"\nencryption = \"off\"\n"));
+  const auto config = parse_coordinator_config("listen_updates = \"tcp://*:7\"\n", "c.toml");
+  REQUIRE_FALSE(config);
+  CHECK(config.error().message.starts_with("c.toml:1: listen_updates: "));
 }
 
 TEST_CASE("an option may give any port to listen on, but no invalid address",
