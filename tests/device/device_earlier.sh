@@ -52,8 +52,9 @@ step_upgrade_earlier() { # TREE
   agent=$(property signet-agent MainPID)
   offer_packages
   run_guide source
-  run_guide fleet "$root" docs/upgrading.md
+  run_guide rebuild "$root" docs/upgrading.md
   run_guide upgrade "$root" docs/upgrading.md
+  run_guide fleet "$root" docs/upgrading.md
   expect "the agent was not upgraded" is_present signet-agent
   expect "the coordinator was not upgraded" is_present signet-coordinator
   expect "dpkg has work left" [ -z "$(inside dpkg --audit)" ]

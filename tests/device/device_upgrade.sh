@@ -121,8 +121,9 @@ step_upgrade() {
   offer_next_version next
   cp "$device_disk/etc/signet/agent.toml" "$device_work/agent.toml"
   agent=$(property signet-agent MainPID)
-  run_guide fleet "$root" docs/upgrading.md
+  run_guide rebuild "$root" docs/upgrading.md
   run_guide upgrade "$root" docs/upgrading.md
+  run_guide fleet "$root" docs/upgrading.md
   expect "the agent was not upgraded" version_is signet-agent +next
   expect "the coordinator was not upgraded" version_is signet-coordinator +next
   expect_soon "the agent was not restarted" 20 restarted_since signet-agent "$agent"
