@@ -122,10 +122,12 @@ class Board {
     report(std::get<ModelOffers>(message).report_digest);
   }
   void take(const ModelOffer& offer) {
-    if (offer.id < offer_in_use(offer.job))
-      FAIL(name << " is rolled back to run " << offer.run_name);
     const auto last = client_.decisions().find(offer.job);
-    client_.decide(decide(offer, last == client_.decisions().end() ? BoardModel() : last->second));
+    const BoardModel in_use = last == client_.decisions().end() ? BoardModel() : last->second;
+    // A board without a model may take an earlier offer, if the later one was deleted.
+    if (offer.id < in_use.offer && in_use.run != RunId{})
+      FAIL(name << " is rolled back from run " << in_use.run_name << " to " << offer.run_name);
+    client_.decide(decide(offer, in_use));
     report(0);
   }
   void report(std::uint64_t known_digest) {

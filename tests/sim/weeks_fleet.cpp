@@ -347,20 +347,17 @@ void Fleet::check_waits() {
   const auto& task = life().task();
   if (!task || task->number == 0) return;
   runs.at(task->number).open_for += kStep;
+  const bool is_paused = process_->trains && process_->machine->roster().pausing_count() > 0;
+  const bool blocks_a_start = !life().has_order() && std::ranges::count(waiting_starts, task->job) <
+                                                         std::ssize(waiting_starts);
+  // A pause ends by itself, and a first run has no limit. They count only while another run waits.
+  const bool is_first = !deployments().history(task->job).has_trained();
+  if (life().postponed().empty() && (is_paused ? !blocks_a_start : is_first)) return;
   stalled_for_ += kStep;
   // A run may wait once before it begins, and once for its first round.
   if (stalled_for_ < 3 * kWait) return;
-  if (process_->trains && process_->machine->roster().pausing_count() > 0 &&
-      life().postponed().empty()) {
-    if (!life().has_order() &&
-        std::ranges::count(waiting_starts, task->job) < std::ssize(waiting_starts))
-      FAIL("the paused run " << task->number << " blocks another job");
-    stalled_for_ = {};  // A pause ends by itself.
-    return;
-  }
-  if (deployments().history(task->job).has_trained())
-    FAIL("retraining " << task->number << " waits without end");
-  if (!life().postponed().empty()) FAIL("run " << task->number << " blocks a postponed one");
+  if (is_paused) FAIL("the paused run " << task->number << " blocks another job");
+  FAIL("run " << task->number << (is_first ? " blocks a postponed one" : " waits without end"));
 }
 
 }  // namespace signet::weeks
