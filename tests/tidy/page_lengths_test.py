@@ -11,7 +11,8 @@ WORDS_MAX = 60_311
 
 
 def written_words(root):
-    return sum(len(page.read_text(encoding="utf-8").split()) for page in [root / "README.md", *root.glob("docs/**/*.md")]
+    pages = [root / "README.md", *root.glob("docs/**/*.md")]
+    return sum(len(page.read_text(encoding="utf-8").split()) for page in pages
                if page.relative_to(root).as_posix() not in GENERATED)
 
 

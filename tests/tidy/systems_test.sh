@@ -95,6 +95,7 @@ expect_lines "$(run_build release)" 'build release'
 expect_refusal 'needs Node.js 26, and this machine has Node.js 24.9.0' require_tool node
 
 # ./dev tools installs only what is too old.
+# shellcheck disable=SC2119  # It takes no arguments.
 said=$(run_tools 2>&1) || true
 expect_lines "$said" 'Clang 22' 'CMake 4.10.1' 'conda-forge nodejs=26$'
 [[ $(grep -c step: <<<"$said") == 1 && -L $tools_folder/bin/npm ]] || fail "./dev tools did not install Node.js alone: $said"

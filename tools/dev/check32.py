@@ -1,4 +1,4 @@
-"""Compiles C++ files with the compiler for boards, and with sizes of 32 bits. ./dev check32 starts it in the tree's root.
+"""Compiles C++ files as for a 32-bit board, with its compiler. ./dev check32 starts it in the root of the tree.
 
 It only reads the code, so -m32 needs no more than an empty header in place of the C library for 32 bits. Most of the
 time goes into headers, so the files of a CMake target are compiled as one.
@@ -45,9 +45,10 @@ def flags_for_32_bits(build: Path) -> list[str]:
 
 
 def errors_in(sources: list[str], flags: list[str]) -> str:
-    done = subprocess.run([COMPILER, *flags, "-x", "c++", "-"], input="".join(f'#include "{file}"\n' for file in sources),
+    unit = "".join(f'#include "{file}"\n' for file in sources)
+    done = subprocess.run([COMPILER, *flags, "-x", "c++", "-"], input=unit,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    return f"{done.stdout}{COMPILER} ended with {done.returncode} in {' '.join(sources)}\n" if done.returncode != 0 else ""
+    return f"{done.stdout}{COMPILER} ended with {done.returncode} in {' '.join(sources)}\n" if done.returncode else ""
 
 
 def main() -> int:

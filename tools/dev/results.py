@@ -11,7 +11,7 @@ from xml.etree import ElementTree
 def outcome_of(test: ElementTree.Element) -> str:
     if test.get("status") == "run":
         return "passed"
-    # ctest also lists a test as skipped if its program is missing. Only SKIP_RETURN_CODE and the like are a test's own word.
+    # ctest also lists a test as skipped if its program is missing, but then with another message.
     skipped = test.find("skipped")
     return "skipped" if skipped is not None and skipped.get("message", "").startswith("SKIP_") else "failed"
 
@@ -27,23 +27,24 @@ def report_unexpected_skips(tests: list[ElementTree.Element], expected_skips: Pa
     lines = [f"unexpected skip: {test.get('name')} ({reason})" for test in tests
              if outcome_of(test) == "skipped" and (reason := unexpected_reason(test, expected)) is not None]
     if lines:
-        print(*lines, "add a missing package to tools/dev/packages.sh, or a limit of this machine to tests/expected_skips.txt",
-              sep="\n")
+        print(*lines, sep="\n")
+        print("add a missing package to tools/dev/packages.sh, or a limit of this machine to tests/expected_skips.txt")
     return bool(lines)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("results", type=Path, help="what ctest --output-junit wrote; ctest writes nothing if it cannot start")
-    parser.add_argument("--expected-skips", type=Path, help="also fail if a test is skipped for a reason that is not in this file")
+    parser.add_argument("results", type=Path, help="of ctest --output-junit; missing if ctest could not start")
+    parser.add_argument("--expected-skips", type=Path, help="also fail for a skip whose reason is not in this file")
     options = parser.parse_args()
 
     tests = ElementTree.parse(options.results).findall("testcase") if options.results.exists() else []
     counts = Counter(outcome_of(test) for test in tests)
-    has_unexpected_skips = options.expected_skips is not None and report_unexpected_skips(tests, options.expected_skips)
+    has_unexpected_skips = options.expected_skips and report_unexpected_skips(tests, options.expected_skips)
     if counts["skipped"] == len(tests):
         print("no test ran")
-    print(f"{counts['passed']} passed, {counts['failed']} failed" + (f", {counts['skipped']} skipped" if counts["skipped"] else ""))
+    skips = f", {counts['skipped']} skipped" if counts["skipped"] else ""
+    print(f"{counts['passed']} passed, {counts['failed']} failed{skips}")
     return 0 if counts["passed"] and not counts["failed"] and not has_unexpected_skips else 1
 
 

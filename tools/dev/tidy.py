@@ -130,6 +130,10 @@ class Tree:
         return sorted(units.values(), key=lambda unit: -len(unit.sources))
 
 
+def names_from(command: str, *arguments: str) -> set[str]:
+    return set(output_of("git", command, "-z", "--name-only", *arguments).split("\0"))
+
+
 def lines_changed(revision: str, file: str) -> list[list[int]]:
     """The first and the last line of each change. A deletion counts for the lines around it."""
     hunks = HUNK.findall(output_of("git", "diff", "-U0", "--no-renames", revision, "--", file))
@@ -145,8 +149,8 @@ class Passes:
         version = re.findall(r"version \S+", output_of(CLANG_TIDY, "--version"))
         self.settings = repr((version, Path(".clang-tidy").read_text(), ANALYZER_BOUND, ARM_FLAGS, released))
         self.released = released
-        self.old_files = set(output_of("git", "ls-tree", "-rz", "--name-only", released).split("\0")) if released else set()
-        self.changed = set(output_of("git", "diff", "-z", "--name-only", "--no-renames", released).split("\0")) if released else set()
+        self.old_files = names_from("ls-tree", "-r", released) if released else set()
+        self.changed = names_from("diff", "--no-renames", released) if released else set()
 
     def has_passed(self, file: str) -> bool:
         return (file in self.old_files and file not in self.changed) or self.mark_of(file).exists()

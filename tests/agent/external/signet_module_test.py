@@ -1,6 +1,5 @@
 """python/signet.py with an agent that this test plays. Needs NumPy."""
 
-import contextlib
 import importlib.util
 import json
 import os
