@@ -217,7 +217,7 @@ bool add_history(Json& job, const Json& file) {
   const bool goes_back = offers.chosen != 0 && offers.chosen != good_run;
   const std::uint64_t before = goes_back ? offers.chosen : earlier_run;
   const Json earlier{{"run", before}, {"time", earlier_time}, {"is_unread", before != 0}};
-  const bool keeps_own = is_good && !(goes_back && offers.last == before);
+  const bool keeps_own = is_good && (!goes_back || offers.last != before);
   job["reference"] = keeps_own ? own : earlier;
   if (is_good && own.contains("withheld_since"))
     job["reference"]["withheld_since"] = own["withheld_since"];

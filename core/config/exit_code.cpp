@@ -17,7 +17,9 @@ std::span<const ExitCodeRow> exit_codes() {
       {ExitCode::State, "state", "the state file cannot be used"},
       {ExitCode::Network, "network",
        "a networking error, such as an address that is already in use"},
-      {ExitCode::Refused, "refused", "the coordinator refused this agent or the command"},
+      {ExitCode::Refused, "refused",
+       "the coordinator refused this agent or the command, or an agent without keys found another "
+       "user's coordinator"},
       {ExitCode::TrainingFailed, "training failed", "the training failed, for example it diverged"},
       {ExitCode::RunDone, "run done",
        "signet status or signet agents: no coordinator is running, and the run has finished"},

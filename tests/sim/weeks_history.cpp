@@ -130,7 +130,7 @@ Standing Referee::end_run(RunAttendance run, Deployments& deployments) {
     const auto own_present = std::ranges::count_if(
         history.boards, [&present](const auto& one) { return present.contains(one.first); });
     // An offer may have added boards to the job since it was judged.
-    if (lacks && run.run.time - reference->withheld_since < 5 * 3600)
+    if (lacks && run.run.time - reference->withheld_since < std::int64_t{5} * 3600)
       REQUIRE_FALSE(judged.withheld.absent.empty());
     else if (!lacks || judged.standing == Standing::Withheld)
       REQUIRE(judged.withheld.absent.empty() ==

@@ -185,6 +185,7 @@ class Checker:
         if all(file.startswith("tests/") for file in unit.files()):
             left_out.append("-clang-analyzer-*")  # It would spend its time in the macros of Catch2.
             left_out.append("-readability-container-size-empty")  # CHECK(text == "") prints the text if it fails.
+            left_out.append("-bugprone-chained-comparison")  # That is how CHECK takes its expression apart.
         only_these = json.dumps([self.passes.filter_of(file) for file in unit.files()])
         return subprocess.run([CLANG_TIDY, "--quiet", "--config-file=.clang-tidy", f"--line-filter={only_these}",
                                f"--checks={','.join(left_out)}", str(main.resolve()),

@@ -171,7 +171,7 @@ TEST_CASE("damaged gaps in a model file are refused", "[core][predict]") {
     std::ranges::find(metadata, "usual_gaps", &Metadata::value_type::first)->second = text;
     const auto card = card_from_metadata(metadata, nullptr);
     REQUIRE_FALSE(card);
-    CHECK(card.error().message.find("usual_gaps") != std::string::npos);
+    CHECK(card.error().message.contains("usual_gaps"));
   }
 }
 
