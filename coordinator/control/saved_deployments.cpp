@@ -200,7 +200,8 @@ struct PartWriter : FieldWriter {
   template <typename T>
   void part(const char* key, const std::map<std::string, T>& by_name) {
     // Unlike an assignment, this does not search all earlier names.
-    auto& parts = (object[key] = Json::object()).get_ref<Json::object_t&>();
+    Json& named = object[key] = Json::object();
+    auto& parts = named.get_ref<Json::object_t&>();
     parts.reserve(by_name.size());
     for (const auto& [name, one] : by_name) parts.emplace_back(name, of(one));
   }

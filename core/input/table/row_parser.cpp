@@ -407,7 +407,7 @@ Status RowParser::check_numbers() const {
   FilePlace cell = start_.place();
   cell.column = first_stray_ + 1;
   if (reading_.options.skips_nameless) {
-    reading_.found.nameless_column = cell.column;
+    reading_.found.nameless_column = static_cast<std::size_t>(cell.column);
     return {};
   }
   return error_in(cell, ErrorKind::Malformed,
