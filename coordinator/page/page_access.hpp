@@ -16,7 +16,7 @@ struct PageRequest {
   std::string_view authorization;  ///< header Authorization
   std::string_view query;          ///< part of the URL after the ?
   bool for_browser = true;         ///< the page itself; programs need not follow redirections
-  bool is_of_owner = false;        ///< of the coordinator's user, unless that is root
+  bool is_of_owner = false;        ///< see is_own_peer()
 };
 
 /// Controls access to the page. On a loopback address, the coordinator's user needs no key.

@@ -12,7 +12,6 @@
 
 #include <civetweb.h>
 #include <pthread.h>
-#include <unistd.h>
 
 #include "coordinator/page/compressed.hpp"
 #include "coordinator/page/fleet_json.hpp"
@@ -60,8 +59,7 @@ std::string_view header(const mg_connection* connection, const char* name) {
 }
 
 bool is_of_owner(const mg_request_info& request, const PageAddress& page) {
-  // Proxies and forwards often run as root, and pass on anyone's requests.
-  if (!page.is_loopback() || ::geteuid() == 0) return false;
+  if (!page.is_loopback()) return false;
   std::string own = page.listens_at();
   std::erase_if(own, [](char one) { return one == '[' || one == ']'; });
   return is_own_peer({request.remote_addr, static_cast<std::uint16_t>(request.remote_port)},

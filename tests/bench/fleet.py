@@ -105,8 +105,7 @@ class Coordinator:
 
     def page_seconds(self, route: str) -> float:
         direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        link = self.ask("page")["links"][0].replace("/?", route + "?")
-        return seconds_of(lambda: direct.open(link, timeout=WAIT_MAX).read())
+        return seconds_of(lambda: direct.open(self.page + route, timeout=WAIT_MAX).read())
 
     def wait_for_all(self) -> None:
         wait_until("all boards join", lambda: self.ask("status").get("agents_ready") == self.agents)

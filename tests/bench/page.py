@@ -95,8 +95,8 @@ class Fleet:
 class People:
     """Viewers that request the page while `looking` is set."""
 
-    def __init__(self, fleet, count):
-        self.fleet = fleet
+    def __init__(self, port, count):
+        self.port = port
         self.looking = threading.Event()
         self.answers = 0
         for i in range(count):
@@ -106,12 +106,10 @@ class People:
         while True:
             self.looking.wait()
             time.sleep(first)
-            connection = http.client.HTTPConnection("127.0.0.1", self.fleet.page_port, timeout=10)
+            connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=10)
             try:
-                with open(os.path.join(self.fleet.folder, "signet.fleet.page-key")) as key:
-                    headers = {"Accept-Encoding": "gzip", "Authorization": "Bearer " + key.read().strip()}
                 while self.looking.is_set():
-                    connection.request("GET", "/data/run", headers=headers)
+                    connection.request("GET", "/data/run", headers={"Accept-Encoding": "gzip"})
                     answer = connection.getresponse()
                     if answer.status == 200 and answer.read():
                         self.answers += 1
@@ -151,7 +149,7 @@ def seconds_of_viewers(fleet, people):
 def measure(options, pairs, viewed):
     """Appends the figures of each pair of arms, and what viewers cost as a share of 1,000 rounds."""
     plain, shown = Fleet(options, False), Fleet(options, True)
-    people = People(shown, options.people)
+    people = People(shown.page_port, options.people)
     try:
         for fleet in [plain, shown]:
             fleet.await_rounds()

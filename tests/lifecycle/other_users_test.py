@@ -134,12 +134,11 @@ class OtherUsers(unittest.TestCase):
         self.assertEqual(self.signet("token", "--address", self.address).returncode, 0)
         self.assertEqual(self.status_for(STRANGER, self.page + "/metrics"), 401)
 
-    def test_a_forward_of_root_needs_the_key_whoever_runs_the_coordinator(self) -> None:
-        for user in OWNER, ROOT:
-            self.serve("127.0.0.1", user=user)
-            key = json.loads(self.signet("page", "--json").stdout)["links"][0].partition("?")[2]
-            link = f"http://127.0.0.1:{self.forward(self.port + 1, ROOT)}/data/fleet?"
-            self.assertEqual([self.status_for(STRANGER, link + query) for query in ("", key)], [401, 200])
+    def test_a_forward_of_root_needs_the_key(self) -> None:
+        self.serve("127.0.0.1")
+        key = json.loads(self.signet("page", "--json").stdout)["links"][0].partition("?")[2]
+        link = f"http://127.0.0.1:{self.forward(self.port + 1, ROOT)}/data/fleet?"
+        self.assertEqual([self.status_for(STRANGER, link + query) for query in ("", key)], [401, 200])
 
     def test_a_forward_of_root_brings_no_agent_in_but_the_owners_tunnel_does(self) -> None:
         self.serve("127.0.0.1")

@@ -6,7 +6,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { Fleet, fetchPage, loadLog, pageKey, pumpLog, roomJob, roomLog, soon } from "./fleet.mjs";
+import { Fleet, loadLog, pumpLog, roomJob, roomLog, soon } from "./fleet.mjs";
 
 // From the folder that NODE_PATH names.
 const { chromium } = createRequire(import.meta.url)("playwright-core");
@@ -29,7 +29,6 @@ after(() => browser?.close());
 /** A page whose console is kept: an error in it fails the test, but for a coordinator that is away. */
 async function open(address, options = phone) {
   const page = await (await browser.newContext(options)).newPage();
-  await page.request.get(`${address}/?key=${pageKey}`, { maxRedirects: 0 }); // The browser keeps the key.
   page.errors = [];
   page.on("console", (message) => {
     if (message.type() === "error" && !coordinatorAway.test(message.text())) page.errors.push(message.text());
@@ -308,7 +307,7 @@ round = { agents = 2, heartbeat_s = 0.2 }
     assert.equal(download.suggestedFilename(), "room-run-1.safetensors");
     assert.ok(readFileSync(await download.path()).equals(readFileSync(join(fleet.folder, "runs/1/offered"))), "boards got another file");
 
-    const metrics = await (await fetchPage(`${fleet.address}/metrics`)).text();
+    const metrics = await (await fetch(`${fleet.address}/metrics`)).text();
     assert.match(metrics, /^signet_job_last_run_good{training="room"} 0$/m);
     assert.match(metrics, /^signet_job_problem{training="room",problem="absent"} 1$/m);
     assert.match(metrics, /^signet_board_model_state{board="cellar",training="room",state="declined"} 1$/m);
@@ -437,7 +436,7 @@ test("healthy pumps get no warning on the page, night after night", async () => 
 /** Changes the coordinator's answers on a route before the page reads them. */
 function rewrite(page, route, change) {
   return page.route(`**/data/${route}`, async (request) => {
-    const json = await (await fetchPage(request.request().url())).json();
+    const json = await (await fetch(request.request().url())).json();
     change(json, new URL(request.request().url()).searchParams);
     await request.fulfill({ json });
   });
@@ -471,7 +470,7 @@ test("a forecast and a classifier each have their own nights, boards and verdict
     await shows(pages, "jobs", "#state.good", /^No problems$/);
     assert.equal(await page.title(), "No problems – Your fleet – Signet");
     assert.equal(await page.locator(".bad:visible, .wait:visible, progress:visible").count(), 0);
-    const { runs } = await (await fetchPage(`${fleet.address}/data/runs`)).json();
+    const { runs } = await (await fetch(`${fleet.address}/data/runs`)).json();
     for (const [job, measure] of [["load", "mean_error"], ["room", "accuracy"]]) {
       const own = runs.filter((run) => run.job === job);
       assert.equal(await page.locator(`${card(job)} circle`).count(), 4);
@@ -757,7 +756,7 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     fleet.write("west.csv", pumpLog({ seed: 2, level: 30, days: 5, clogDay: 4 }));
     const said = await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
     assert.match(said, /left out: 20 % on 'west'[^]*needs attention: .*'<b>clog' on 'west' \(1 of the last 7 days of its log, the newest 1 day before its end\)/);
-    assert.match(await (await fetchPage(`${fleet.address}/metrics`)).text(), /^signet_board_unanswered_alarms\{board="west",training="pumps",class="<b>clog"\} 1/m);
+    assert.match(await (await fetch(`${fleet.address}/metrics`)).text(), /^signet_board_unanswered_alarms\{board="west",training="pumps",class="<b>clog"\} 1/m);
     await go(pages, "Fleet");
     await shows(pages, "alarms", card("pumps"), /needs attention[^]*'<b>clog' on 'west'[^]*sudo signet-agent label[^]*west\s+run 3[^\n]*unanswered alarms/);
     await shows(pages, "alarms", card("pumps"), /^pumps\s+! needs attention\s+Alarms on west: <b>clog\n[^]*names a fault in 0\.6 % of the last week's rows on 'west' \(including real faults[^]*Run 3 has false alarms/);

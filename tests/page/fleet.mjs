@@ -9,10 +9,6 @@ import { promisify } from "node:util";
 
 const programs = process.env.SIGNET_PROGRAMS; // a build folder
 
-/** The page's key in all tests, as in tests/coordinator/page/server_test.cpp. Root cannot do without it. */
-export const pageKey = "a".repeat(32);
-export const fetchPage = (address) => fetch(address, { headers: { Authorization: `Bearer ${pageKey}` } });
-
 export const pause = (ms) => new Promise((done) => setTimeout(done, ms));
 
 /** Waits until `look` gives something that is true, and returns that. */
@@ -124,7 +120,6 @@ export class Fleet {
     writeFileSync(join(this.folder, "data", "train.csv"), samples(900));
     writeFileSync(join(this.folder, "data", "test.csv"), samples(300));
     writeFileSync(join(this.folder, "job.toml"), job(boards));
-    writeFileSync(join(this.folder, "signet.fleet.page-key"), pageKey, { mode: 0o600 });
   }
 
   /** Sets the coordinator's date back. The first call must come before it starts. Its deadlines stay real. */
@@ -210,7 +205,7 @@ export class Fleet {
   }
 
   async run() {
-    const answer = await fetchPage(`${this.address}/data/run`);
+    const answer = await fetch(`${this.address}/data/run`);
     return answer.ok ? answer.json() : null;
   }
 

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { Fleet, fetchPage, freePorts, pageKey, soon } from "./fleet.mjs";
+import { Fleet, freePorts, soon } from "./fleet.mjs";
 
 const monitoring = join(import.meta.dirname ?? new URL(".", import.meta.url).pathname, "../../coordinator/deploy/monitoring");
 
@@ -26,7 +26,7 @@ test("Prometheus reads the metrics, the alerts and the dashboard's queries", asy
     for (const board of [0, 1]) fleet.startBoard(board);
     await soon("rounds", async () => (await fleet.run())?.status.round > 60);
 
-    const answer = await fetchPage(`${fleet.address}/metrics`);
+    const answer = await fetch(`${fleet.address}/metrics`);
     assert.equal(answer.headers.get("content-type"), "text/plain; version=0.0.4");
     promtool(["check", "metrics"], await answer.text());
 
@@ -34,7 +34,7 @@ test("Prometheus reads the metrics, the alerts and the dashboard's queries", asy
     const at = `127.0.0.1:${port}`;
     writeFileSync(join(fleet.folder, "prometheus.yml"), `global: { scrape_interval: 1s, evaluation_interval: 1s }
 rule_files: ["${monitoring}/signet-alerts.yml"]
-scrape_configs: [{ job_name: signet, static_configs: [{ targets: ["127.0.0.1:${fleet.pagePort}"] }], authorization: { credentials: ${pageKey} } }]
+scrape_configs: [{ job_name: signet, static_configs: [{ targets: ["127.0.0.1:${fleet.pagePort}"] }] }]
 `);
     promtool(["check", "config", join(fleet.folder, "prometheus.yml")]);
     fleet.start("prometheus", ["--config.file=prometheus.yml", "--storage.tsdb.path=tsdb", `--web.listen-address=${at}`], "prometheus.log");

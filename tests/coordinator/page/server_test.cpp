@@ -47,9 +47,8 @@ struct ServedPage {
   }
   std::string get(const std::string& path, const std::string& more = "Host: localhost\r\n",
                   const std::string& method = "GET") const {
-    // Root always needs the key, and an emulator does not tell that this is the owner.
-    const bool needs_key =
-        server->address().is_loopback() && (::geteuid() == 0 || !tells_socket_owners());
+    // An emulator does not tell that this is the owner.
+    const bool needs_key = server->address().is_loopback() && !tells_socket_owners();
     const std::string key = needs_key ? "Authorization: Bearer " + kKey + "\r\n" : "";
     return reply_to(server->address().port,
                     method + " " + path + " HTTP/1.1\r\n" + more + key + "\r\n");
