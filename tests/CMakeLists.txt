@@ -1,6 +1,9 @@
 find_package(Catch2 REQUIRED)
 include(Catch)
 
+# Catch2's macros use __COUNTER__. With -Xclang, this option comes after -Wpedantic, which would undo it.
+add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -Wno-c2y-extensions>")
+
 # The modules are optimised; assertions run once.
 set(signet_test_options $<$<NOT:$<CONFIG:Debug>>:-Og>)
 
