@@ -80,7 +80,7 @@ expect_lines "$said" 'install here .*g\+\+-12 .*g\+\+-aarch64' 'sysroot arm64' '
 # A tool that is too old is named before anything is installed. Packages need no new compiler.
 has[gcc]=15
 expect_refusal "needs GCC 16 or Clang 22, and this machine has GCC 15. './dev tools' installs it" run_build release
-SIGNET_PACKAGES=skip expect_refusal 'has GCC 15' run_programs
+expect_refusal 'has GCC 15' run_programs
 expect_lines "$(run_cross amd64 --no-tests)" 'install here .*g\+\+-12' 'build amd64'
 has+=([gcc]=4 [clang]=21)
 expect_refusal 'has Clang 21' run_build release

@@ -209,11 +209,11 @@ require_sudo() { # REMEDY
 # needs the tools that no package has, except that `boards` brings its own compiler.
 need_packages() { # GROUP...
   local packages missing package
+  [[ ${SIGNET_PACKAGES:-} == skip ]] && return
   if [[ " $* " == *" build "* ]]; then
     require_tool cmake
     [[ " $* " == *" boards "* ]] || require_tool compiler
   fi
-  [[ ${SIGNET_PACKAGES:-} == skip ]] && return
   mapfile -t packages < <(packages_of "$@" | awk '!seen[$0]++')
   if ! has_apt; then
     fail "$(system_field PRETTY_NAME) is not Debian, Ubuntu or a system derived from them. Install the equivalents of" \
