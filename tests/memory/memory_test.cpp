@@ -143,7 +143,7 @@ TEST_CASE("an agent's memory follows from parameters, micro-batch and network", 
           [&](const std::function<void()>& begin) { learn_twice(job, threads, begin); });
       const double thread = drawn * s.sample + s.flow + 1.5 * kMebi;
       const auto more = static_cast<double>(threads - 1);
-      const double steps = vote_rule_type(job).takes_steps ? 8 : 0;
+      const double steps = vote_rule_type(job).takes_steps ? 12 : 0;
       check("agent", job, taken,
             (26 + steps) * s.parameters + thread + more * (thread + 4 * s.parameters) + kMebi);
     }
