@@ -15,6 +15,7 @@
 #include "core/data/levels.hpp"
 #include "core/data/names.hpp"
 #include "core/input/load.hpp"
+#include "core/predict/evaluation/quality.hpp"
 #include "core/predict/prediction_text.hpp"
 
 namespace signet {
@@ -110,6 +111,14 @@ ClassSamples count_classes(const Dataset& data) {
   for (const auto& [label, samples] : of_labels)
     classes[name_or_number(data.notes().classes, static_cast<std::size_t>(label))] = samples;
   return classes;
+}
+
+bool has_rare_class(std::span<const ClassSamples> boards) {
+  const ClassSamples all = fault_job_detail::of_fleet(boards);
+  if (all.size() < 2) return true;
+  const auto [fewest, most] =
+      std::ranges::minmax_element(all, {}, &ClassSamples::value_type::second);
+  return is_rare(fewest->second, most->second);
 }
 
 std::vector<DraftKey> fault_keys(const std::string& normal_class) {

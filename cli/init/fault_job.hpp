@@ -22,6 +22,10 @@ inline constexpr const char* kNormalWithoutLabels = "normal";
 using ClassSamples = std::map<std::string, std::size_t>;
 ClassSamples count_classes(const Dataset& data);
 
+/// True if one of the classes of these `boards` together is rare, or if they have only one class,
+/// so that the others may be rare.
+bool has_rare_class(std::span<const ClassSamples> boards);
+
 /// The keys of [data] that make a classifier a job for faults.
 std::vector<DraftKey> fault_keys(const std::string& normal_class);
 

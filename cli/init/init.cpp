@@ -302,7 +302,7 @@ Result<ClassSamples> check_table(const std::string& path, const Job& job, TrialT
 }
 
 Status check_tables(const std::vector<std::string>& paths, const Job& job, const DataFiles& files,
-                    TrialTable& table, Findings& findings) {
+                    TrialTable& table, JobDraft& draft, Findings& findings) {
   std::vector<ClassSamples> classes;
   for (const std::string& path : paths) {
     Findings own;
@@ -316,6 +316,8 @@ Status check_tables(const std::vector<std::string>& paths, const Job& job, const
     for (const std::string& line : own.warnings) findings.warnings.push_back(board + line);
   }
   table.release();
+  draft.has_rare_classes =
+      has_accuracy(job.model.loss) && (is_of_faults(job.data) || has_rare_class(classes));
   if (job.data.label_column.empty() || is_of_faults(job.data)) return {};
   auto doubt = doubt_of_levels(paths, classes, job, files);
   if (!doubt) return doubt.error();
@@ -397,10 +399,11 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
     draft.data.push_back({"stretch", '"' + time_span_text(*stretch) + '"',
                           "hold out whole stretches of this length"});
   if (format_named(job->data.format).has_columns())
-    if (auto checked = check_tables(paths, *sized, files, table, findings); !checked)
+    if (auto checked = check_tables(paths, *sized, files, table, draft, findings); !checked)
       return checked;
   findings.lines.push_back("with these data, the network has " +
                            counted(network->dimension(), "parameter"));
+  sized->stop.rounds = planned_rounds(draft);
   for (std::string& line : run_cost_lines(*sized, network->trained_count(), draft.is_metered))
     findings.lines.push_back(std::move(line));
   return {};

@@ -1,7 +1,6 @@
 #include "cli/init/media_job.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <string>
 
@@ -9,6 +8,7 @@
 #include <fmt/ranges.h>
 #include <fnmatch.h>
 
+#include "cli/init/fault_job.hpp"
 #include "cli/init/networks.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
@@ -31,6 +31,13 @@ bool has_classes(const InitCommand& command, const Sources& sources) {
          std::ranges::any_of(sources.files, [](const Source& file) { return !file.label.empty(); });
 }
 
+/// Files outside the class folders have the class "".
+ClassSamples count_files(const Sources& sources) {
+  ClassSamples counts;
+  for (const Source& file : sources.files) ++counts[file.label];
+  return counts;
+}
+
 JobDraft begin_draft(const char* name, const char* format, bool classes, const Sources& sources) {
   JobDraft draft{name};
   draft.data.push_back({"format", config::toml_text(format)});
@@ -38,6 +45,9 @@ JobDraft begin_draft(const char* name, const char* format, bool classes, const S
   if (!classes) draft.loss = LossKind::Reconstruction;
   draft.training.push_back({"batch", "16"});
   draft.samples = sources.files.size();
+  ClassSamples counts = count_files(sources);
+  counts.erase("");
+  draft.has_rare_classes = classes && has_rare_class({&counts, 1});
   return draft;
 }
 
@@ -49,8 +59,7 @@ void describe_folders(bool classes, const Sources& sources, Findings& findings) 
         "  the job trains an anomaly detector, and assumes that no file contains an anomaly");
     return;
   }
-  std::map<std::string, std::size_t> counts;
-  for (const Source& file : sources.files) ++counts[file.label];
+  ClassSamples counts = count_files(sources);
   if (const auto loose = counts.extract(""))
     findings.warnings.push_back("ignoring " + counted(loose.mapped(), "file") +
                                 " outside the class folders");

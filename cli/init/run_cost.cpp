@@ -26,8 +26,9 @@ double run_bytes(const Job& job, double parameters) {
 std::vector<std::string> run_cost_lines(const Job& job, std::size_t parameters, bool is_metered) {
   const double bytes = run_cost_detail::run_bytes(job, static_cast<double>(parameters));
   std::vector<std::string> lines{
-      fmt::format("a run of {} rounds will cost each board about {} of traffic{}", job.stop.rounds,
-                  human_bytes(bytes), is_metered ? "" : "; for far less, add --metered")};
+      fmt::format("a run of {} rounds will cost each board {} {} of traffic{}", job.stop.rounds,
+                  job.stop.early ? "at most" : "about", human_bytes(bytes),
+                  is_metered ? "" : "; for far less, add --metered")};
   if (job.data.media.has_backbone())
     lines.emplace_back("each board also downloads the backbone once");
   return lines;
