@@ -15,7 +15,7 @@ std::vector<float> read_samples(const Model& model, const std::string& path,
                                 const std::string& encoding) {
   const auto trained = trained_inputs(model.state_->predictor.card());
   DataSpec spec = input_settings(model.state_->predictor.card());
-  spec.table.logarithms.clear();  // Model::predict() takes them.
+  if (!spec.series.derives()) spec.table.logarithms.clear();  // Model::predict() takes them.
   DataFiles files = plain_files();
   files.encoding = encoding;
   auto features = read_features(spec, path, files, trained ? &*trained : nullptr);

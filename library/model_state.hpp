@@ -12,8 +12,11 @@ namespace signet {
 struct Model::State {
   Predictor predictor;
   std::vector<std::vector<float>> missing_codes = predictor.card().missing_codes();
+  /// Derived inputs are computed from logarithms, so they need none themselves.
   std::vector<std::size_t> logarithms =
-      logarithm_places(predictor.card().data.table, predictor.card().feature_names);
+      predictor.card().data.series.derives()
+          ? std::vector<std::size_t>()
+          : logarithm_places(predictor.card().data.table, predictor.card().feature_names);
 
   bool reconstructs() const { return predictor.card().model.loss == LossKind::Reconstruction; }
 };

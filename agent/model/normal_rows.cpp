@@ -50,7 +50,8 @@ bool can_find_episodes(const ModelCard& model, const Job& job) {
   const SeriesSpec &own = model.data.series, &wanted = job.data.series;
   return !model.baseline.empty() && !model.normal_errors.empty() &&
          wanted.derive == Derive::Running && own.rows == wanted.rows &&
-         own.row_interval_ms == wanted.row_interval_ms;
+         own.row_interval_ms == wanted.row_interval_ms &&
+         std::ranges::is_permutation(model.data.table.logarithms, job.data.table.logarithms);
 }
 
 Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& left_out) {

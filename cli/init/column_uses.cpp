@@ -23,8 +23,9 @@
 namespace signet {
 namespace column_uses_detail {
 
-constexpr std::size_t kRowsPerWord = 10;   // with fewer, a network learns chance
-constexpr std::size_t kDescribedMax = 60;  // columns
+constexpr std::size_t kRowsPerWord = 10;    // with fewer, a network learns chance
+constexpr std::size_t kDescribedMax = 60;   // columns
+constexpr std::size_t kTailValuesMin = 50;  // other than 0
 
 Error mismatch(const char* option, const std::string& what) {
   return {ErrorKind::Mismatch, std::string(option) + ": " + what};
@@ -170,15 +171,28 @@ bool has_one_word_on_each_board(const SurveyedColumn& column, const TableSurvey&
 /// As with counts of bytes: divided by their standard deviation, most values would be about equal.
 /// Single extreme values make no tail, and signed_log() does not spread values below 1.
 bool has_long_tail(const SurveyedColumn& column) {
-  constexpr std::size_t kValuesMin = 50;
   constexpr double kTailOfMedian = 30;
   std::vector<double> values = column.known_values();
   std::erase(values, 0.0);
-  if (values.size() < kValuesMin || std::ranges::min(values) < 0) return false;
+  if (values.size() < kTailValuesMin || std::ranges::min(values) < 0) return false;
   const double median = median_of(values, Middle::Upper);
   const auto tail = values.begin() + (std::ssize(values) - 1) * 99 / 100;
   std::ranges::nth_element(values, tail);
   return median >= 1 && *tail > kTailOfMedian * median;
+}
+
+/// True if the largest thousandth of the values, by size, lies far above the largest tenth. One
+/// such value would dominate the running inputs for many rows, and raise a false alarm. The largest
+/// value alone makes no tail, and signed_log() does not shorten one that stays below 1.
+bool has_rare_peaks(const SurveyedColumn& column) {
+  constexpr double kPeakFactor = 7;
+  std::vector<double> sizes = column.known_values();
+  std::erase(sizes, 0.0);
+  if (sizes.size() < kTailValuesMin) return false;
+  for (double& size : sizes) size = 1 + std::abs(size);
+  std::ranges::sort(sizes);
+  const std::size_t last = sizes.size() - 1;
+  return sizes[last * 999 / 1000] > kPeakFactor * sizes[last * 9 / 10];
 }
 
 /// True if the variance within the classes is clearly below that of the whole column.
@@ -254,7 +268,7 @@ class Chooser {
     for (std::size_t i = 0; i < given_.size(); ++i) add_use(i, rows);
     if (command_.anomalies) leave_out_slow_columns();
     if (auto valid = check_cells(); !valid) return valid.error();
-    if (!series) choose_logarithms();
+    if (!series || command_.anomalies) choose_logarithms();
     uses_.many_features_matter = label && 5 * rows >= survey_.rows &&
                                  (is_sparse_ || most_features_tell(survey_.columns[*label]));
     return std::move(uses_);
@@ -401,7 +415,8 @@ class Chooser {
 
   /// A target with a long tail probably grows in proportion to such inputs.
   void choose_logarithms() {
-    const auto is_long = [this](std::size_t i) { return has_long_tail(survey_.columns[i]); };
+    const auto has_tail = command_.anomalies ? has_rare_peaks : has_long_tail;
+    const auto is_long = [&](std::size_t i) { return has_tail(survey_.columns[i]); };
     if (std::ranges::any_of(uses_.with(ColumnUse::Target), is_long)) return;
     for (const std::size_t i : uses_.with(ColumnUse::Feature))
       if (is_long(i)) uses_.logarithms.push_back(i);

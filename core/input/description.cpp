@@ -75,16 +75,16 @@ TextRow label_row(const Dataset& data) {
 std::vector<TextRow> feature_rows(const Dataset& data, const DataSpec& of_job) {
   auto ranges = data.feature_ranges();
   const DataNotes& notes = data.notes();
-  for (const std::size_t i : logarithm_places(of_job.table, notes.columns))
+  DataSpec spec;
+  spec.series.derive = data.derive();
+  const std::vector<std::string> columns = source_columns(spec, notes.columns);
+  for (const std::size_t i : logarithm_places(of_job.table, columns))
     for (double* end : {&ranges[i].low, &ranges[i].high})
       *end = double{signed_exp(static_cast<float>(*end))};
   const std::size_t lines =
       data.window_rows() == nullptr ? data.size() : data.window_rows()->size();
   std::vector<TextRow> rows;
   if (!notes.columns.empty()) {
-    DataSpec spec;
-    spec.series.derive = data.derive();
-    const std::vector<std::string> columns = source_columns(spec, notes.columns);
     for (std::size_t i = 0; i < std::min(columns.size(), ranges.size()); ++i)
       rows.push_back(
           {short_name(columns[i]), "feature",

@@ -299,11 +299,12 @@ void check_series(const Job& job, Rules& rules) {
 void check_logarithms(const Job& job, Rules& rules) {
   const DataSpec& data = job.data;
   if (data.table.logarithms.empty()) return;
-  rules.need(!data.series.windows() && !data.series.forecasts() &&
-                 job.model.loss != LossKind::Reconstruction,
+  const bool answers_single_rows = !data.series.windows() && !data.series.forecasts() &&
+                                   job.model.loss != LossKind::Reconstruction;
+  rules.need(answers_single_rows || data.series.derive == Derive::Running,
              {"data.features", "data.window", "model.loss"},
-             "has a logarithm, which is only for classifiers and regressions of single rows: list "
-             "the column by its name");
+             "has a logarithm, which is only for classifiers and regressions of single rows, and "
+             "for data.derive = \"running\": list the column by its name");
   const std::vector<std::string> numbers = numeric_features(data);
   for (const std::string& column : data.table.logarithms)
     rules.need(std::ranges::count(numbers, column) > 0, {"data.features", "data.categories"},

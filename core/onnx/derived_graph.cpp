@@ -6,6 +6,7 @@
 #include "core/base/check.hpp"
 #include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/derived/logarithms.hpp"
 #include "core/onnx/anomaly_graph.hpp"
 #include "core/onnx/picker.hpp"
 #include "core/onnx/statistics_graph.hpp"
@@ -126,6 +127,32 @@ void add_limit(GraphWriter& graph, const std::vector<TrainedRange>& ranges,
 
 }  // namespace derived_graph_detail
 
+void add_logarithms(GraphWriter& graph, const TableSpec& table,
+                    const std::vector<std::string>& columns,
+                    const std::vector<std::size_t>& shape) {
+  if (table.logarithms.empty()) return;
+  const std::string input = graph.current();
+  const auto places = logarithm_places(table, columns);
+  const auto multiply = [&](const std::string& name, float of_logarithms, float of_others) {
+    std::vector<float> factors(columns.size(), of_others);
+    for (const std::size_t place : places) factors[place] = of_logarithms;
+    const std::size_t rows = shape.size() == 1 ? 1 : shape.back();
+    graph.add_node("Mul", {input, graph.constant(name, shape, for_windows(factors, rows))});
+  };
+  // Not all readers have Sign, so each half has its own Log.
+  const auto half = [&](const std::string& name, float sign) {
+    multiply(name, sign, 0);
+    graph.add("Relu");
+    graph.add("Add", {graph.scalar(name + "_offset", 1)});
+    graph.add("Log");
+    return graph.current();
+  };
+  const std::string above = half("log_above", 1), below = half("log_below", -1);
+  multiply("log_others", 0, 1);
+  graph.add("Add", {above});
+  graph.add("Sub", {below});
+}
+
 void add_clipping(GraphWriter& graph, const std::vector<TrainedRange>& ranges,
                   const std::vector<std::size_t>& shape) {
   derived_graph_detail::add_limit(graph, ranges, shape, -1);
@@ -138,7 +165,10 @@ DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool 
   if (missing) mark_missing(graph, card.data, columns);
   if (card.data.series.derive == Derive::Changes)
     return add_changes(graph, card.data, columns, missing);
-  if (card.has_running_inputs()) return add_running(graph, card, columns, missing);
+  if (card.has_running_inputs()) {
+    add_logarithms(graph, card.data.table, columns, {columns.size(), 1, card.data.series.rows});
+    return add_running(graph, card, columns, missing);
+  }
   if (card.data.series.derive == Derive::Statistics) {
     add_clipping(graph, trained_inputs(card).value_or(TrainedInputs()).ranges,
                  {columns.size(), 1, 1});

@@ -19,6 +19,11 @@ struct DerivedGraph {
 /// [samples, inputs]. With `missing`, the codes of data.missing become NaN before.
 DerivedGraph add_derived_inputs(GraphWriter& graph, const ModelCard& card, bool missing);
 
+/// Replaces those `columns` of the current value that are logarithms by their signed_log(). Its
+/// `shape` is {columns} or {columns, 1, rows}. NaN stays NaN.
+void add_logarithms(GraphWriter& graph, const TableSpec& table,
+                    const std::vector<std::string>& columns, const std::vector<std::size_t>& shape);
+
 /// Clips the current value, of which `shape` has one entry for each range. NaN stays NaN.
 void add_clipping(GraphWriter& graph, const std::vector<TrainedRange>& ranges,
                   const std::vector<std::size_t>& shape);

@@ -9,7 +9,6 @@
 
 #include "core/base/version.hpp"
 #include "core/data/derived/changes.hpp"
-#include "core/data/derived/logarithms.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/model/layers/ramps.hpp"
 #include "core/onnx/anomaly_graph.hpp"
@@ -53,34 +52,13 @@ std::vector<float> reciprocals(std::vector<float> values) {
   return values;
 }
 
-/// signed_log() of some inputs. Not all readers have Sign, so each half has its own Log.
-void add_logarithms(GraphWriter& graph, const ModelCard& card) {
-  if (card.data.table.logarithms.empty()) return;
-  const std::string input = graph.current();
-  std::vector<float> others(card.inputs_count(), 1);
-  const auto places = logarithm_places(card.data.table, card.feature_names);
-  const auto half = [&](const std::string& name, float sign) {
-    std::vector<float> chosen(others.size());
-    for (const std::size_t place : places) chosen[place] = sign;
-    graph.add_node("Mul", {input, graph.constant(name, card.model.input, chosen)});
-    graph.add("Relu");
-    graph.add("Add", {graph.scalar(name + "_offset", 1)});
-    graph.add("Log");
-    return graph.current();
-  };
-  const std::string above = half("log_above", 1), below = half("log_below", -1);
-  for (const std::size_t place : places) others[place] = 0;
-  graph.add_node("Mul", {input, graph.constant("log_others", card.model.input, others)});
-  graph.add("Add", {above});
-  graph.add("Sub", {below});
-}
-
 void add_inputs(GraphWriter& graph, const ModelCard& card, bool missing) {
   const std::vector<float>& mean = card.normalisation.mean;
   const auto shape = constant_shape(mean.size(), card.model.input);
   const auto format = find_format(card.data.format);
   const std::string input = graph.current();
-  add_logarithms(graph, card);
+  if (!card.data.series.derives())
+    add_logarithms(graph, card.data.table, card.feature_names, card.model.input);
   if (missing && (!format || (*format)->supports("missing"))) {
     const std::string present = graph.current();
     const std::vector<float> values = card.missing_values();

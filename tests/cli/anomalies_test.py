@@ -43,6 +43,13 @@ def pump(count: int, seed: int, level: float = 30) -> Rows:
             for load in (draw.gauss(0, 1) for _ in range(count))]
 
 
+def traffic(count: int, seed: int) -> Rows:
+    """The first and the last column have long tails, and the last one has both signs."""
+    draw = random.Random(seed)
+    return [[round(draw.lognormvariate(6, 2.5)), round(draw.gauss(2, 0.1), 2),
+             draw.choice((-1, 1)) * round(draw.lognormvariate(4, 2.5))] for _ in range(count)]
+
+
 def with_fault(rows: Rows, first: int, end: int, column: int, change: float) -> Rows:
     for row in rows[first:end]:
         row[column] = round(row[column] + change, 2)
@@ -226,6 +233,50 @@ class Anomalies(Workbench):
                 net.setInput(np.array([rows[end - 63:end + 1].T[:, None, :] for end in range(63, 300)], np.float32))
                 np.testing.assert_allclose(net.forward("score").ravel(), self.scores(model, "boards/a.csv")[63:],
                                            rtol=1e-3, atol=1e-4)
+
+    def train_on_traffic(self, seed: int) -> None:
+        self.write_log("boards/a.csv", traffic(900, seed))
+        self.write_log("boards/b.csv", traffic(900, seed + 10))
+        self.write("job.toml", self.signet("init", "boards", "--anomalies").stdout)
+        self.assertIn('[{ log = "flow" }, "bar", { log = "=amps" }]', (self.folder / "job.toml").read_text())
+        self.simulate("--boards", "boards", "--rounds", "100", "--seed", str(seed), "--export", "m.safetensors")
+
+    def test_long_tails_raise_few_false_alarms_and_hide_no_lasting_flood(self) -> None:
+        false = []
+        for seed in (1, 2, 3):
+            self.train_on_traffic(seed)
+            flood = [[1e4 * flow, bar, amps] for flow, bar, amps in traffic(600, seed + 30)]
+            self.write_log("new.csv", traffic(3000, seed + 20) + flood)
+            flags = [answer["anomaly"] for answer in self.answers("m.a.safetensors", "new.csv")]
+            false.append(np.mean(flags[:3000]))
+            self.assertGreater(np.mean(flags[3000:]), 0.97)
+        self.assertLess(np.mean(false), 0.015)
+
+    def test_running_inputs_are_computed_from_the_logarithms_everywhere(self) -> None:
+        self.train_on_traffic(1)
+        self.assertEqual(self.model("m.a.safetensors")[0]["data_format"], "csv 11")
+        rows = traffic(200, 5)
+        self.write_log("new.csv", rows)
+        scores = self.scores("m.a.safetensors", "new.csv")
+        library = self.run_command([LIBRARY, "m.a.safetensors", "new.csv"]).stdout.splitlines()[1]
+        np.testing.assert_allclose([float(word) for word in library.split()], scores, rtol=1e-3)
+        for name, options in (("gaps.onnx", ()), ("m.onnx", ("--no-missing",))):
+            self.signet("export", "m.a.safetensors", *options, "--to", name)
+            onnx.checker.check_model(onnx.load(str(self.folder / name)), full_check=True)
+        net = cv2.dnn.readNetFromONNX(str(self.folder / "m.onnx"))
+        net.setInput(np.array([np.array(rows[end - 63:end + 1]).T[:, None, :] for end in range(63, 200)], np.float32))
+        np.testing.assert_allclose(net.forward("score").ravel(), scores[63:], rtol=1e-3, atol=1e-4)
+
+        def of_logarithms(rows: Rows) -> Rows:
+            return [[math.log1p(flow), bar, math.copysign(math.log1p(abs(amps)), amps)] for flow, bar, amps in rows]
+
+        means = np.nanmean(running_inputs(of_logarithms(traffic(900, 1))), 0)
+        np.testing.assert_allclose(json.loads(self.model("m.a.safetensors")[0]["missing"]), means, atol=1e-3)
+
+    def test_single_errors_and_tails_below_one_get_no_logarithm(self) -> None:
+        rows = [[flow / 1e9, 65535 if i == 7 else bar, 1e6 + 100 * bar] for i, (flow, bar, _) in enumerate(traffic(900, 1))]
+        self.write_log("a.csv", rows)
+        self.assertIn('["flow", "bar", "=amps"]', self.signet("init", "a.csv", "--anomalies").stdout)
 
     def start(self, name: str, *command: str) -> "subprocess.Popen[bytes]":
         with open(self.folder / f"{name}.out", "w") as out, open(self.folder / f"{name}.log", "w") as log:

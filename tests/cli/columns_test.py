@@ -107,7 +107,7 @@ class Columns(Workbench):
             for i, (delay, size, _) in enumerate(self.uploads(600))])
         self.assertEqual(self.init("--target", "delay", "--ignore", "cost")["data"]["features"],
                          ["level", "balance", {"log": "size"}])
-        for options in ("--target", "cost"), ("--anomalies",), ("--forecast", "delay", "--ahead", "1"):
+        for options in ("--target", "cost"), ("--forecast", "delay", "--ahead", "1"):
             self.assertNotIn({"log": "size"}, self.init(*options)["data"]["features"])
 
     def test_a_column_of_a_hundred_words_is_an_input(self) -> None:

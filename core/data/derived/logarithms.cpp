@@ -15,11 +15,12 @@ float signed_exp(float logarithm) {
   return std::copysign(std::expm1(std::abs(logarithm)), logarithm);
 }
 
-std::vector<std::size_t> logarithm_places(const TableSpec& table, std::vector<std::string> inputs) {
-  spell_as(table.logarithms, inputs);
+std::vector<std::size_t> logarithm_places(const TableSpec& table,
+                                          std::vector<std::string> columns) {
+  spell_as(table.logarithms, columns);
   std::vector<std::size_t> places;
-  for (std::size_t i = 0; i < inputs.size(); ++i)
-    if (std::ranges::count(table.logarithms, inputs[i]) > 0) places.push_back(i);
+  for (std::size_t i = 0; i < columns.size(); ++i)
+    if (std::ranges::count(table.logarithms, columns[i]) > 0) places.push_back(i);
   return places;
 }
 

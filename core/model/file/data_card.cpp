@@ -21,6 +21,8 @@ constexpr std::array<std::string_view, 13> kFirstKeys{
     "dates", "time_column", "missing", "channels", "bad_lines", "outliers"};
 
 constexpr const char* kLogarithms = "logarithms";
+/// The first kJobVersion that computes running inputs from logarithms.
+constexpr int kRunningLogarithmsSince = 11;
 
 /// The members of "backbone", and their keys.
 constexpr std::array<std::pair<const char*, const char*>, 4> kBackboneMembers{
@@ -186,7 +188,8 @@ void read_format(CardReader& card, DataSpec& data) {
   for (const DataKey& key : data_keys())
     for (const std::string_view format : key.formats)
       if (key.changes_inputs && data.format == format_with(key.since, format)) data.format = format;
-  if (data.format == format_with(kLogarithmsSince, "csv")) data.format = "csv";
+  for (const int version : {int{kLogarithmsSince}, kRunningLogarithmsSince})
+    if (data.format == format_with(version, "csv")) data.format = "csv";
   if (card.find(kName) != nullptr)
     card.word(kName, data.format, std::get<key_type::Word>(data_key("format").type).words);
 }
@@ -206,7 +209,9 @@ std::string format_in_model(const DataSpec& data, int version_min) {
   int version = version_min;
   for (const DataKey& key : data_keys())
     if (key.changes_inputs && key.is_set(data)) version = std::max<int>(version, key.since);
-  if (!data.table.logarithms.empty()) version = std::max<int>(version, kLogarithmsSince);
+  if (!data.table.logarithms.empty())
+    version = std::max(version, data.series.derives() ? data_card_detail::kRunningLogarithmsSince
+                                                      : int{kLogarithmsSince});
   if (resamples_without_forecast(data)) version = std::max<int>(version, kAnyResamplingSince);
   return version < 2 ? data.format : data_card_detail::format_with(version, data.format);
 }

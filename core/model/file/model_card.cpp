@@ -343,9 +343,10 @@ void check_card(CardReader& reader, const ModelCard& card) {
     check_length(reader, "classes", card.class_names.size(), {0, outputs});
   const TableSpec& table = card.data.table;
   if (!table.logarithms.empty() &&
-      (card.data.series.windows() || card.model.input.size() != 1 ||
-       logarithm_places(table, card.feature_names).size() != table.logarithms.size()))
-    reader.malformed("logarithms", "must name different features of single rows");
+      ((card.data.series.windows() && !card.has_running_inputs()) || card.model.input.size() != 1 ||
+       logarithm_places(table, source_columns(card.data, card.feature_names)).size() !=
+           table.logarithms.size()))
+    reader.malformed("logarithms", "must name different features of single rows or running inputs");
   for (const float deviation : card.normalisation.deviation)
     if (!(deviation > 0)) reader.malformed("deviation", "must contain only positive numbers");
 }

@@ -9,6 +9,7 @@
 
 #include "core/data/anomaly/running.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/derived/logarithms.hpp"
 #include "core/predict/alarms/normal_errors.hpp"
 
 namespace signet {
@@ -22,6 +23,9 @@ constexpr double kFactorMax = 20;
 /// The limit of the threshold per starting one. Without it, a lasting fault would come to look
 /// normal.
 constexpr double kRiseMax = 10;
+/// A logarithm shrinks the score of a flood to less than kRiseMax, so the threshold follows no such
+/// score beyond this multiple of itself. Harmless steps of other columns often score higher.
+constexpr double kLogarithmRiseMax = 3;
 /// The causes of an alarm are the columns with at least this share of the largest blame.
 constexpr double kCauseShare = 0.25;
 constexpr std::size_t kNamesMax = 3;
@@ -56,7 +60,9 @@ void Alarms::use(const ModelCard& card, std::optional<double> threshold, bool is
   least_ = threshold;
   if (!least_ || !card.has_running_inputs()) return;
   span_ = running_span(card.data.series);
-  for (const std::string& column : source_columns(card.data, card.feature_names)) {
+  const std::vector<std::string> columns = source_columns(card.data, card.feature_names);
+  logarithms_ = logarithm_places(card.data.table, columns);
+  for (const std::string& column : columns) {
     const std::string name = table_column(card.data, column);
     name_of_.push_back(static_cast<std::size_t>(std::ranges::find(names_, name) - names_.begin()));
     if (name_of_.back() == names_.size()) names_.push_back(name);
@@ -81,14 +87,14 @@ void Alarms::apply(Predictions& predictions, std::span<const SamplePlace> places
     const double score = predictions.errors[i];
     AlarmState& state = predictions.alarms.emplace_back();
     state.threshold = threshold_of(group, places[i]);
-    remember(group, score);
+    const std::size_t width = name_of_.size();
+    const auto parts = std::span(predictions.column_parts).subspan(i * width, width);
+    if (may_be_drift(score, state.threshold, parts)) remember(group, score);
     state.is_anomaly = !(score <= state.threshold);  // also if the score is no number
     state.phase = advance(group, state.is_anomaly);
     if (state.phase == AlarmPhase::Start) group.blame.clear();
     if (state.phase != AlarmPhase::Off) group.blame.resize(names_.size());
-    const std::size_t width = name_of_.size();
-    if (state.is_anomaly)
-      add_blame(group, std::span(predictions.column_parts).subspan(i * width, width));
+    if (state.is_anomaly) add_blame(group, parts);
     if (state.phase != AlarmPhase::Off) state.causes = causes(group);
   }
 }
@@ -119,6 +125,14 @@ double Alarms::threshold_of(const Group& group, const SamplePlace& place) const 
   const double followed =
       std::min(std::max(least, factor_ * double{median}), alarms_detail::kRiseMax * least);
   return (follows_ ? followed : least) * early_factor(place.series_rows);
+}
+
+bool Alarms::may_be_drift(double score, double threshold, std::span<const float> parts) const {
+  using namespace alarms_detail;
+  if (logarithms_.empty() || score <= kLogarithmRiseMax * threshold) return true;
+  const double cause_min = kCauseShare * double{std::ranges::max(parts)};
+  return std::ranges::none_of(logarithms_,
+                              [&](std::size_t i) { return double{parts[i]} >= cause_min; });
 }
 
 void Alarms::remember(Group& group, double score) const {

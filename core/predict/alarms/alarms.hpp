@@ -18,7 +18,7 @@ namespace signet {
 ///
 /// With running inputs, the threshold is higher in the first rows of a series, whose means scatter
 /// more. Unless it is fixed, it also rises with the median of the recent scores, to at most ten
-/// times its start.
+/// times its start. It does not follow scores far above it that a column with a logarithm causes.
 class Alarms {
  public:
   /// The share of normal samples above the base score, unless the user gives another.
@@ -54,6 +54,8 @@ class Alarms {
   Group& group_of(const SamplePlace& place);
   /// The threshold for the group's next score.
   double threshold_of(const Group& group, const SamplePlace& place) const;
+  /// False if the threshold must not follow this score; `parts` are those of the columns.
+  bool may_be_drift(double score, double threshold, std::span<const float> parts) const;
   void remember(Group& group, double score) const;
   static AlarmPhase advance(Group& group, bool is_anomaly);
   void add_blame(Group& group, std::span<const float> parts) const;
@@ -63,8 +65,9 @@ class Alarms {
   bool follows_ = false;
   double usual_ = 0, factor_ = 0;  // the normal median, and the threshold per recent median
   double span_ = 0;
-  std::vector<std::string> names_;    // the user's columns
-  std::vector<std::size_t> name_of_;  // for each of the model's columns
+  std::vector<std::string> names_;       // the user's columns
+  std::vector<std::size_t> name_of_;     // for each of the model's columns
+  std::vector<std::size_t> logarithms_;  // among these
   std::map<std::string, Group> groups_;
 };
 

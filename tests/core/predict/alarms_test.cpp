@@ -51,6 +51,24 @@ struct Stream {
   }
 };
 
+TEST_CASE("the threshold follows no high score that a logarithm causes", "[core][predict]") {
+  ModelCard card = running_model({"heat", "bytes"}).card;
+  card.data.table.logarithms = {"bytes"};
+  // The threshold starts at 6.
+  const auto anomalies_of = [&](double score, const std::vector<float>& parts) {
+    Stream stream(false, card);
+    int anomalies = 0;
+    for (int row = 0; row < 600; ++row) anomalies += stream.add(score, parts).is_anomaly ? 1 : 0;
+    return anomalies;
+  };
+  CHECK(anomalies_of(19, {1, 18}) == 600);
+  CHECK(anomalies_of(19, {14, 5}) == 600);
+  CHECK(anomalies_of(17, {1, 16}) == 125);
+  CHECK(anomalies_of(19, {18, 1}) == 125);
+  card.data.table.logarithms.clear();
+  CHECK(anomalies_of(19, {1, 18}) == 125);
+}
+
 TEST_CASE("each group's threshold and alarms follow their definition", "[core][predict]") {
   for (const bool is_fixed : {false, true}) {
     Rng rng(3);
