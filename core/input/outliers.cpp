@@ -63,6 +63,7 @@ std::string remark_on(const std::string& name, const Fence& fence, float example
 
 /// True for values such as -127, 6553.5, -9999 and 1e30, with which sensors report errors.
 bool is_error_code(float value) {
+  constexpr double kCountMax = 0x1p64;
   const double size = std::abs(double{value});
   for (const double scale : {1.0, 10.0, 100.0}) {
     const double digits = std::round(size * scale);
@@ -71,14 +72,19 @@ bool is_error_code(float value) {
       if (near == std::exp2(std::round(std::log2(near)))) return true;
     if (digits + 1 == std::pow(10.0, std::round(std::log10(digits)))) return true;
   }
-  return size >= 1e9;
+  return size > kCountMax;
 }
 
+/// Billions may be counts of bytes, which vary, whereas a code repeats exactly.
 bool may_be_events(const std::vector<float>& readings, std::size_t count, const Fence& fence) {
-  return fence.outside > std::max<std::size_t>(2, count / 1000) &&
-         std::ranges::any_of(readings, [&](float value) {
-           return (value < fence.low || value > fence.high) && !is_error_code(value);
-         });
+  constexpr float kHuge = 1e9;
+  std::vector<float> sizes;
+  for (const float value : readings)
+    if ((value < fence.low || value > fence.high) && !is_error_code(value))
+      sizes.push_back(std::abs(value));
+  if (sizes.empty() || fence.outside <= std::max<std::size_t>(2, count / 1000)) return false;
+  const auto [smallest, largest] = std::ranges::minmax(sizes);
+  return smallest < kHuge || smallest < largest;
 }
 
 /// Columns that may have outliers.

@@ -19,7 +19,7 @@ namespace signet {
 /// changed if they have fewer than eight values, or if all other values are equal.
 ///
 /// OutlierRule::Auto keeps them if they may be rare events: more than two, more than one in a
-/// thousand, and not all of them usual error codes.
+/// thousand, and not all of them usual error codes, or one and the same huge number.
 ///
 /// `pass` visits [rows, names.size()]; NaN values are ignored. Adds a remark for each column with
 /// outliers. Fails like `pass`.

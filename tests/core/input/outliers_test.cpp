@@ -44,6 +44,24 @@ TEST_CASE("one in a hundred readings may be absurd, in one column of several", "
       CHECK(std::abs(values[i]) < 6);
 }
 
+TEST_CASE("billions are error codes only if they repeat exactly", "[core][data]") {
+  const auto keeps = [](const std::vector<float>& far) {
+    std::vector<float> values;
+    for (std::size_t i = 0; i < 1200; ++i)
+      values.push_back(i % 200 == 0 ? far[i / 200 % far.size()] : static_cast<float>(900 + i % 97));
+    const std::vector<float> before = values;
+    CHECK(replaced(values).size() == 1);
+    return values == before;
+  };
+  CHECK(keeps({3.1e9F, 5.7e9F, 4.4e12F}));
+  CHECK(keeps({3.1e9F, 5.7e9F, 65535}));
+  CHECK(keeps({3.1e6F}));
+  CHECK_FALSE(keeps({3.1e9F}));
+  CHECK_FALSE(keeps({3.1e9F, -3.1e9F, 65535}));
+  CHECK_FALSE(keeps({4294967295.0F, 2147483647.0F}));
+  CHECK_FALSE(keeps({1e30F, 9.9e37F, -2.3e24F}));
+}
+
 TEST_CASE("readings that are only unusual stay", "[core][data]") {
   const float nan = std::numeric_limits<float>::quiet_NaN();
   for (std::vector<float> values :
