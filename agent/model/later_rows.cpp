@@ -131,8 +131,9 @@ BoardSamples LaterRows::without_rows_near_alarms(const Job& job, Dataset log) co
   const FirstRows first = unless_in_future(whole.first_rows, log);
   const std::int64_t after_ms =
       std::min(before_later_rows_ms(log, first), whole.newest_ms - kReportedMs);
+  const ModelCard card = judge->model.card;
   if (auto alarms = alarms_of(*std::move(judge), job, log, after_ms)) {
-    leave_out_rows_near_alarms(log, job, first, *alarms);
+    leave_out_rows_near_alarms(log, job, first, *alarms, card);
     whole.report = report_of(*std::move(alarms), first, whole, log);
   } else {
     log_warning(

@@ -33,10 +33,11 @@ Status keep_training_rows(const Job& job, TrainedModel model, std::int64_t until
                           const std::string& path, const DataFiles& files, Dataset& log) {
   if (job.normalise == Normalise::Level)
     if (auto added = add_levels(log, until_ms, model.card); !added) return added;
+  const ModelCard card = model.card;
   const auto alarms = LogJudge(std::move(model), job, path, files).alarms(log, until_ms);
   if (!alarms) return alarms.error();
   // The logs of other boards may begin before the model's training data.
-  leave_out_rows_near_alarms(log, job, {kBeforeAllRows, until_ms}, *alarms);
+  leave_out_rows_near_alarms(log, job, {kBeforeAllRows, until_ms}, *alarms, card);
   return check_rows_left(log, job.data);
 }
 

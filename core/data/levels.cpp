@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <utility>
 #include <variant>
 
@@ -47,7 +48,13 @@ std::vector<std::size_t> thinned(std::vector<std::size_t> samples, std::size_t m
   return some;
 }
 
-/// The values of each column that are not missing. A window gives its last row.
+/// At most as many samples as the limits allow.
+std::vector<std::size_t> within_limits(const Dataset& data, std::vector<std::size_t> samples) {
+  return thinned(std::move(samples),
+                 std::clamp(kValuesMax / data.columns_count(), kGroupMin, kSamplesMax));
+}
+
+/// The values of each column; none if the rows cannot be read. A window gives its last row.
 std::vector<std::vector<float>> columns_of(const Dataset& data,
                                            std::span<const std::size_t> samples) {
   const Dataset* windows = data.window_rows();
@@ -60,12 +67,45 @@ std::vector<std::vector<float>> columns_of(const Dataset& data,
     std::visit(
         [&](const auto& cells) {
           for (std::size_t c = 0; c < columns.size(); ++c)
-            if (const auto value = static_cast<float>(cells[c]); std::isfinite(value))
-              columns[c].push_back(value);
+            columns[c].push_back(static_cast<float>(cells[c]));
         },
         *row);
   }
   return columns;
+}
+
+std::vector<float> without_missing(std::vector<float> values) {
+  std::erase_if(values, [](float value) { return !std::isfinite(value); });
+  return values;
+}
+
+/// The values of a column whose size is below `limit` are those of a machine at rest.
+struct Rests {
+  std::size_t column = 0;
+  float limit = 0;
+  double usual_share = 0, excess = 0;
+
+  bool has(float value) const { return std::abs(value) < limit; }
+  double share_of(const std::vector<float>& values) const {
+    const auto count = std::ranges::count_if(values, [this](float value) { return has(value); });
+    return static_cast<double>(count) / static_cast<double>(values.size());
+  }
+};
+
+/// The column whose `trained` values have the largest excess of rests over `all` its values.
+Rests most_in_excess(const std::vector<std::vector<float>>& trained,
+                     const std::vector<std::vector<float>>& all) {
+  Rests most;
+  for (std::size_t column = 0; column < all.size(); ++column) {
+    const std::vector<float> usual = without_missing(all[column]),
+                             own = without_missing(trained[column]);
+    if (usual.empty() || own.empty()) continue;
+    Rests rests{column, percentile_of_sizes(usual) / kFarFactor};
+    rests.usual_share = rests.share_of(usual);
+    rests.excess = rests.share_of(own) - rests.usual_share;
+    if (rests.excess > most.excess) most = rests;
+  }
+  return most;
 }
 
 bool is_word_or_time(const std::string& input, const std::vector<std::string>& words_and_times) {
@@ -140,17 +180,36 @@ std::vector<InputLevel> levels_of(const Dataset& data, const DataSpec& spec) {
 std::vector<InputLevel> levels_in(const Dataset& data, const DataSpec& spec,
                                   std::vector<std::size_t> samples) {
   using namespace levels_detail;
-  const std::size_t most = std::clamp(kValuesMax / data.columns_count(), kGroupMin, kSamplesMax);
   const std::vector<std::string> words_and_times = derived_features(spec);
   const std::vector<std::string>& names = data.notes().columns;
   std::vector<InputLevel> levels;
-  for (std::vector<float>& values : columns_of(data, thinned(std::move(samples), most))) {
+  for (std::vector<float>& values : columns_of(data, within_limits(data, std::move(samples)))) {
     const std::size_t column = levels.size();
     const bool has_level =
         column >= names.size() || !is_word_or_time(names[column], words_and_times);
-    levels.push_back(has_level ? level_of(std::move(values)) : InputLevel());
+    levels.push_back(has_level ? level_of(without_missing(std::move(values))) : InputLevel());
   }
   return levels;
+}
+
+std::vector<std::size_t> with_usual_rests(const Dataset& data, std::vector<std::size_t> trained,
+                                          std::vector<std::size_t> all) {
+  using namespace levels_detail;
+  trained = within_limits(data, std::move(trained));
+  const auto columns = columns_of(data, trained);
+  const Rests rests =
+      most_in_excess(columns, columns_of(data, within_limits(data, std::move(all))));
+  if (rests.excess == 0) return trained;
+  std::vector<std::size_t> resting, others;
+  for (std::size_t i = 0; i < trained.size(); ++i)
+    (rests.has(columns[rests.column][i]) ? resting : others).push_back(trained[i]);
+  if (others.size() < kGroupMin) return {};
+  const double usual =
+      static_cast<double>(others.size()) * rests.usual_share / (1 - rests.usual_share);
+  resting = thinned(std::move(resting), static_cast<std::size_t>(usual));
+  std::vector<std::size_t> chosen;
+  std::ranges::merge(resting, others, std::back_inserter(chosen));
+  return chosen;
 }
 
 std::string levels_warning(const Dataset& data, const DataSpec& spec) {

@@ -35,6 +35,11 @@ InputLevel level_of(std::vector<float> values);
 /// have none, and neither has any column if the rows cannot be read.
 std::vector<InputLevel> levels_in(const Dataset& data, const DataSpec& spec,
                                   std::vector<std::size_t> samples);
+/// The `trained` samples, which are some of `all`, with no larger share of rests than `all` have.
+/// The column in which that share is most in excess tells the rests. Empty if fewer than kGroupMin
+/// other samples would remain.
+std::vector<std::size_t> with_usual_rests(const Dataset& data, std::vector<std::size_t> trained,
+                                          std::vector<std::size_t> all);
 /// DataNotes::levels, or else those in the normal_samples().
 std::vector<InputLevel> levels_of(const Dataset& data, const DataSpec& spec);
 

@@ -13,6 +13,7 @@
 #include "core/data/dataset.hpp"
 #include "core/data/levels.hpp"
 #include "core/input/outliers.hpp"
+#include "core/job/job_card.hpp"
 #include "core/predict/alarms/fault_search.hpp"
 
 namespace signet {
@@ -121,6 +122,29 @@ void clip_remaining(Dataset& log, const DataSpec& spec) {
   log = std::move(clipped);
 }
 
+/// The samples that are left out must not move a level, because they may have rows of a fault that
+/// the judge has missed. They only show how much the machine rests.
+std::vector<InputLevel> trained_levels(const Dataset& log, const DataSpec& spec,
+                                       const std::vector<bool>& is_left_out,
+                                       const std::vector<bool>& is_named, const ModelCard& judge) {
+  std::vector<std::size_t> all = normal_samples(log, spec);
+  std::erase_if(all, [&](std::size_t i) { return is_named[i]; });
+  std::vector<std::size_t> trained = all;
+  std::erase_if(trained, [&](std::size_t i) { return is_left_out[i]; });
+  trained = with_usual_rests(log, std::move(trained), all);
+  if (!trained.empty()) return levels_in(log, spec, std::move(trained));
+  std::vector<InputLevel> levels = levels_in(log, spec, std::move(all));
+  const Normalisation in_use = normalisation_of(judge);
+  const std::vector<std::string>& columns = log.notes().columns;
+  for (std::size_t c = 0; c < std::min(levels.size(), columns.size()); ++c) {
+    const auto place = static_cast<std::size_t>(std::ranges::find(in_use.columns, columns[c]) -
+                                                in_use.columns.begin());
+    if (levels[c].level && place < std::min(in_use.columns.size(), in_use.mean.size()))
+      levels[c].level = in_use.mean[place];
+  }
+  return levels;
+}
+
 }  // namespace quiet_blocks_detail
 
 std::int64_t newest_row_ms(const Dataset& log, std::int64_t clock_ms) {
@@ -181,17 +205,14 @@ std::vector<bool> samples_near_alarms(const Dataset& log, const DataSpec& spec,
 }
 
 void leave_out_rows_near_alarms(Dataset& log, const Job& job, const FirstRows& first,
-                                std::span<const FaultAlarm> alarms) {
+                                std::span<const FaultAlarm> alarms, const ModelCard& judge) {
   const std::vector<bool> is_left_out = samples_near_alarms(log, job.data, first, alarms);
   DataNotes notes = log.notes();
   notes.left_out_percent = share_of(is_left_out, 100);
   if (notes.left_out_percent == 0) return;
-  if (job.normalise == Normalise::Level) {
-    const std::vector<bool> is_named = named_samples(log, first, alarms);
-    std::vector<std::size_t> samples = normal_samples(log, job.data);
-    std::erase_if(samples, [&](std::size_t i) { return is_named[i]; });
-    notes.levels = levels_in(log, job.data, std::move(samples));
-  }
+  if (job.normalise == Normalise::Level)
+    notes.levels = quiet_blocks_detail::trained_levels(log, job.data, is_left_out,
+                                                       named_samples(log, first, alarms), judge);
   log.set_notes(std::move(notes));
   log.leave_out(is_left_out);
   quiet_blocks_detail::clip_remaining(log, job.data);

@@ -39,10 +39,11 @@ std::vector<bool> samples_near_alarms(const Dataset& log, const DataSpec& spec,
                                       const FirstRows& first, std::span<const FaultAlarm> alarms);
 
 /// Removes the samples_near_alarms(), and adds their share to the notes. The notes also get the
-/// levels of all normal samples but the named ones, because the quiet blocks may be just those in
-/// which the machine rests.
+/// levels of the normal samples that remain, with_usual_rests(), because the quiet blocks may be
+/// mostly those in which the machine rests. If it rests in all of them, the levels stay those of
+/// `judge`, the model that has raised the alarms.
 void leave_out_rows_near_alarms(Dataset& log, const Job& job, const FirstRows& first,
-                                std::span<const FaultAlarm> alarms);
+                                std::span<const FaultAlarm> alarms, const ModelCard& judge);
 
 /// The share of true entries in so many `parts`, rounded up.
 std::uint32_t share_of(const std::vector<bool>& is_counted, std::uint32_t parts);

@@ -37,7 +37,7 @@ Dataset training_rows(Dataset log, const FirstRows& first) {
   Job job;
   job.data = spec_with_periods();
   job.normalise = Normalise::Level;
-  leave_out_rows_near_alarms(log, job, first, later_alarms(log, first));
+  leave_out_rows_near_alarms(log, job, first, later_alarms(log, first), faults_model().card);
   return log;
 }
 
@@ -166,24 +166,42 @@ TEST_CASE("a job of single rows warns if the time of a group goes backwards", "[
   CHECK(loaded(text, "", spec).notes().remarks.empty());
 }
 
-TEST_CASE("levels come from all normal rows but the named ones", "[core][predict]") {
-  // The machine runs on five days, each with one named row, and idles on the two quiet ones.
-  std::vector<int> values(7 * kBlockRows, 12);
-  for (std::size_t day = 0; day < 5; ++day) values[day * kBlockRows] = kClogged;
-  fill(values, 5 * kBlockRows, 2 * kBlockRows, 6);
-  const auto level_of_a = [](const Dataset& rest, std::size_t column) {
-    return levels_of(rest, spec_with_periods()).at(column).level;
-  };
+std::optional<float> level_in(const Dataset& rest, std::size_t column) {
+  return levels_of(rest, spec_with_periods()).at(column).level;
+}
+
+TEST_CASE("rows that are left out move no level", "[core][predict]") {
+  // The model names one row a day of a weak fault, which begins after two quiet days.
+  std::vector<int> values(7 * kBlockRows, 13);
+  fill(values, 0, 2 * kBlockRows, 8);
+  for (std::size_t day = 2; day < 7; ++day) values[day * kBlockRows] = kClogged;
   Dataset rest = training_rows(loaded(log_with(values)), {});
   CHECK(rest.size() == 2 * kBlockRows);
   CHECK(rest.notes().left_out_percent == 72);
-  CHECK(level_of_a(rest, 0) == 12.0F);
+  CHECK(level_in(rest, 0) == 8.0F);
   Normalisation order;
   order.columns = {"b", "a"};
   REQUIRE(rest.align(order));
-  CHECK(level_of_a(rest, 1) == 12.0F);
-  fill(values, 0, 4 * kBlockRows, kClogged);
-  CHECK(level_of_a(training_rows(loaded(log_with(values)), {}), 0) == 6.0F);
+  CHECK(level_in(rest, 1) == 8.0F);
+}
+
+TEST_CASE("quiet days of rest do not become the level of any column", "[core][predict]") {
+  // On working days, a is 12 and b is 50, and one row is named. At rest, a is 6 and b is 0.
+  const auto levels_with = [](std::size_t quiet_working_rows) {
+    std::string text = "time,a,b\n";
+    for (std::size_t row = 0; row < 7 * kBlockRows; ++row) {
+      const bool is_weekend = row >= 5 * kBlockRows;
+      const bool rests = is_weekend && row >= 5 * kBlockRows + quiet_working_rows;
+      text += iso_text(log_time(static_cast<std::int64_t>(row) * kMinuteMs));
+      text += rests ? ",6,0\n" : !is_weekend && row % kBlockRows == 0 ? ",20,50\n" : ",12,50\n";
+    }
+    const Dataset rest = training_rows(loaded(text), {});
+    REQUIRE(rest.size() == 2 * kBlockRows);
+    return std::pair(level_in(rest, 0), level_in(rest, 1));
+  };
+  using Levels = std::pair<std::optional<float>, std::optional<float>>;
+  CHECK(levels_with(40) == Levels(12.0F, 50.0F));
+  CHECK(levels_with(0) == Levels(10.0F, 0.0F));  // those of the model in use
 }
 
 TEST_CASE("a log of nothing but unanswered alarms is refused with that cause", "[core][predict]") {
