@@ -33,8 +33,11 @@ std::string rows_text(const Marking& marking) {
   return text + "\n";
 }
 
-std::string next_step(const BoardLog& log) {
-  if (log.use() == PeriodUse::Labels)
+std::string next_step(const Marking& marking) {
+  const BoardLog& log = marking.log;
+  const bool is_normal =
+      lower_case(marking.period.label) == lower_case(marking.settings.spec.normal_class);
+  if (log.use() == PeriodUse::Labels || (log.use() == PeriodUse::LeavesOut && is_normal))
     return "the next run of the job " + quoted_text(log.jobs.front().name) + " uses it\n";
   std::string faults = "a job from `signet init --faults` uses it in its next run\n";
   if (log.use() == PeriodUse::None) return faults;
@@ -115,7 +118,7 @@ ExitCode report_marking(const Marking& marking, const BoardModels& models, const
   std::string evidence;
   if (!contrasts.empty()) evidence = "these columns differ most from normal there:\n" + contrasts;
   if (is_alarm) evidence = "the model in use names a fault in these rows\n";
-  const ExitCode code = answer(rows_text(marking) + evidence + next_step(marking.log));
+  const ExitCode code = answer(rows_text(marking) + evidence + next_step(marking));
   for (const std::string& remark : survey.remarks) log_warning("{}", remark);
   if (is_unseen && !is_alarm) warn_of_times(marking);
   if (is_of_fault(marking)) warn_of_new_class(marking);

@@ -149,7 +149,8 @@ class Chooser {
     auto loaded = load_with_whole_log(load_, job);
     if (!loaded) return loaded;
     if (loaded->whole_log) whole_log_ = loaded->whole_log;
-    if (!in_use_ || candidate_.new_normal || !can_find_episodes(in_use_->model.card, job))
+    if (!in_use_ || candidate_.new_normal || is_provisional(*in_use_) ||
+        !can_find_episodes(in_use_->model.card, job))
       return loaded;
     auto normal =
         normal_rows(finished_model(in_use_->model.card, in_use_->model.parameters, nullptr),
@@ -238,8 +239,17 @@ class Chooser {
     return trained_rows(present, files_, candidate_.card.run);
   }
 
+  BaselineOrigin baseline_origin(const Dataset& data) const {
+    return {.samples = data.size(),
+            .has_trained = candidate_.origin != Candidate::Origin::Offer || candidate_.new_normal ||
+                           files_.in_training(candidate_.job.name),
+            .in_use = in_use_ ? &*in_use_ : nullptr};
+  }
+
   Status install(const OwnCandidate& own) const {
     Metadata more = candidate_.labels;
+    if (own.data != nullptr && !own.model.card.baseline.empty())
+      mark_if_provisional(baseline_origin(*own.data), candidate_.job.data, more);
     const auto first = first_rows();
     if (saves_first_rows()) set_first_rows(first, more);
     if (own.reference)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "core/base/cause.hpp"
 #include "core/base/error.hpp"
@@ -16,6 +17,16 @@
 namespace signet {
 
 namespace {
+
+constexpr std::size_t kTooFewRows = 200;
+constexpr const char* kJudgesKey = "judges_log";
+
+/// Rows without a regular interval count as a minute each.
+bool lasts_a_day(const DataSpec& spec, std::size_t samples) {
+  const std::int64_t row_ms = std::max(spec.series.row_interval_ms, spec.table.interval_ms);
+  return std::cmp_greater_equal(std::uint64_t{samples} * spec.series.step,
+                                kMsPerDay / (row_ms > 0 ? row_ms : 60'000));
+}
 
 /// Fails with Mismatch if the model has other columns.
 Result<std::vector<RowLevel>> levels_of(Predictor& predictor, const Dataset& data,
@@ -36,15 +47,30 @@ Result<std::vector<RowLevel>> levels_of(Predictor& predictor, const Dataset& dat
     for (std::size_t i = 0; i < places.size(); ++i) {
       const bool is_raised =
           found.errors[i] > stream.alarms().starting_threshold(places[i].series_rows);
-      levels.push_back(found.alarms[i].is_anomaly ? RowLevel::Anomaly
-                       : is_raised                ? RowLevel::Raised
-                                                  : RowLevel::Normal);
+      levels.push_back(batch.origins().is_marked(i) ? RowLevel::Normal
+                       : found.alarms[i].is_anomaly ? RowLevel::Anomaly
+                       : is_raised                  ? RowLevel::Raised
+                                                    : RowLevel::Normal);
     }
   }
   return levels;
 }
 
 }  // namespace
+
+bool is_provisional(const StoredModel& file) {
+  return file.labels.text(kJudgesKey) == "no";
+}
+
+void mark_if_provisional(const BaselineOrigin& origin, const DataSpec& spec, Metadata& labels) {
+  if (origin.in_use != nullptr && !origin.in_use->model.card.baseline.empty() &&
+      !is_provisional(*origin.in_use))
+    return;
+  const bool has_rows = origin.samples > kTooFewRows, has_day = lasts_a_day(spec, origin.samples);
+  const bool judges =
+      origin.has_trained ? has_rows || has_day : origin.in_use != nullptr && has_rows && has_day;
+  if (!judges) labels.emplace_back(kJudgesKey, "no");
+}
 
 bool can_find_episodes(const ModelCard& model, const Job& job) {
   const SeriesSpec &own = model.data.series, &wanted = job.data.series;
@@ -55,7 +81,6 @@ bool can_find_episodes(const ModelCard& model, const Job& job) {
 }
 
 Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& left_out) {
-  constexpr std::size_t kTooFewRows = 200;
   std::map<std::int64_t, std::vector<std::size_t>> all_series;
   for (std::size_t i = 0; i < data.origins().series.size(); ++i)
     all_series[data.origins().series[i]].push_back(i);
@@ -81,7 +106,7 @@ Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& le
   }
   std::vector<std::size_t> kept;
   for (std::size_t i = 0; i < data.size(); ++i)
-    if (!is_left_out[i]) kept.push_back(i);
+    if (!is_left_out[i] || data.origins().is_marked(i)) kept.push_back(i);
   if (kept.size() == data.size()) return data;
   left_out.percent =
       static_cast<std::uint32_t>(100 - std::uint64_t{100} * kept.size() / data.size());

@@ -138,8 +138,9 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   completed.reset();
 
   const bool has_own_layers = has_local_layers(candidate->job.model);
-  // With periods, the board's own file of the run shows that it has trained the model.
-  if (has_own_layers || takes_labels_from_periods(candidate->job.data))
+  // With periods or a baseline, the board's own file of the run shows that it has trained.
+  if (has_own_layers || takes_labels_from_periods(candidate->job.data) ||
+      candidate->card.has_running_inputs())
     await_own_files(board, cancelled);
   const auto writing = board.queue->hold();
   if (has_own_layers && !add_local_layers(*candidate, board.files))

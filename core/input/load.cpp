@@ -49,8 +49,8 @@ class DatasetBuilder final : public RowSink {
     file_ = layout.file;
     time_ms_.reset();
     if (spec_.format == kAudioFormat) recordings_.emplace_back();
-    if (reading_.found.periods != nullptr && reading_.has_labels())
-      periods_ = reading_.found.periods->finder_of(reading_.source);
+    if (reading_.found.periods != nullptr)
+      periods_ = reading_.found.periods->finder_of_trained(reading_.source);
     if (!shape_.empty() || layout.shape.empty()) return {};
     shape_ = layout.shape;
     notes_.columns = layout.columns;
@@ -74,7 +74,7 @@ class DatasetBuilder final : public RowSink {
     if (forecasts_) rows_.forecast->add(row);
     if (reading_.options.selection.newest > 0) note_time(row);
     if (spec_.series.stretch_ms > 0 || has_marks_) note_origin(row);
-    if (has_marks_) note_mark(row);
+    if (keeps_marks()) note_mark(row);
     if (!recordings_.empty()) note_clip(row);
     if (reading_.has_labels()) rows_.labels.push_back(row.label);
     if (targets_count_ > 0) {
@@ -110,7 +110,7 @@ class DatasetBuilder final : public RowSink {
       if (auto done = rows_.forecast->finish(file_); !done) return done.error();
     rows_.forecast.reset();
     Dataset data = *std::move(samples);
-    if (has_marks_) data.set_marks(marks_of_samples(data.size()));
+    if (keeps_marks()) data.set_marks(marks_of_samples(data.size()));
     notes_.label = spec_.label_column;
     notes_.targets = spec_.target_columns;
     notes_.classes_gathered = spec_.gathers_classes;
@@ -136,6 +136,9 @@ class DatasetBuilder final : public RowSink {
     std::uint64_t digests = 0;
     std::size_t clips = 0;
   };
+
+  /// Those of an anomaly model are the rows of normal periods.
+  bool keeps_marks() const { return has_marks_ || reading_.found.periods != nullptr; }
 
   void leave_out(const InputRow& row) {
     ++notes_.lines_left_out;

@@ -5,6 +5,7 @@
 
 import datetime
 import json
+import math
 import os
 import random
 import re
@@ -13,6 +14,18 @@ import sys
 from retrained_fleet import content, labels, write
 from retraining_test import FAILED, FleetCase, main, rows
 from year_world import START, World, job_of, write_log
+
+
+def fan_log(seed, count, hot=(), loud=(), noise=1):
+    """A row a minute, with a daily cycle. The rows `hot` and `loud` have faults."""
+    dice = random.Random(seed)
+    lines = ["time,rpm,celsius,noise"]
+    for row in range(count):
+        load = math.sin(2 * math.pi * row / 1440)
+        lines.append(f"{START + datetime.timedelta(minutes=row)},{dice.gauss(900 - 200 * abs(load), 8):.0f},"
+                     f"{dice.gauss(35 + 5 * load + 40 * (row in hot), 0.3):.2f},"
+                     f"{noise * dice.gauss(6 + 9 * (row in loud), 1):.4g}")
+    return "\n".join(lines) + "\n"
 
 
 class Figures(FleetCase):
@@ -119,6 +132,63 @@ class Figures(FleetCase):
         self.assertNotIn("anomal", self.start())
         self.assertEqual(flagged(1), 1)
         self.assertLess(flagged(0), 0.1)
+
+    def flagged(self, board, text):
+        write(self.fleet.path("later.csv"), text)
+        lines = self.fleet.signet("predict", self.fleet.model(board), "later.csv", "--json").stdout.splitlines()
+        return sum(json.loads(line)["anomaly"] for line in lines) / len(lines)
+
+    def train_on(self, **logs):
+        self.open(keys=True)
+        for board, text in logs.items():
+            write(self.fleet.log(board), text)
+            self.fleet.switch_on(board)
+        self.init("anomalies", "--anomalies")
+        self.start()
+
+    def test_a_new_board_learns_its_day_and_then_leaves_out_faults(self):
+        self.train_on(a=fan_log("a", 1500))
+        # The board b trains on its first rows, and c is only given a model.
+        write(self.fleet.log("b"), fan_log("b", 40))
+        self.fleet.switch_on("b")
+        self.start()
+        write(self.fleet.log("c"), fan_log("c", 230))
+        self.fleet.switch_on("c")
+        self.fleet.decisions()
+        for board in "bc":
+            self.assertGreater(self.flagged(board, fan_log("later", 1440)), 0.2)
+            write(self.fleet.log(board), fan_log(board, 1500))
+        self.assertNotIn("--new-normal", self.start())
+        for board in "bc":
+            self.assertEqual(self.fleet.decisions()[board]["left_out_percent"], 0)
+            self.assertLess(self.flagged(board, fan_log("later", 1440)), 0.05)
+            write(self.fleet.log(board), fan_log(board, 2000, hot=range(1600, 1800)))
+        self.start()
+        for board in "bc":
+            self.assertGreaterEqual(self.fleet.decisions()[board]["left_out_percent"], 10)
+
+    def test_a_dismissed_anomaly_is_learned_and_another_one_is_not(self):
+        self.train_on(a=fan_log("a", 1500))
+        write(self.fleet.log("a"), fan_log("a", 3000, hot=range(1600, 2400), loud=range(2600, 2800)))
+        start, end = (START + datetime.timedelta(minutes=row) for row in (1600, 2400))
+        write(self.fleet.path("a", "data", "log.labels"), f"from,to,label\n{start},{end},normal\n")
+        self.assertGreater(self.flagged("a", fan_log("later", 100, hot=range(100))), 0.8)
+        self.start()
+        self.assertLess(self.flagged("a", fan_log("later", 100, hot=range(100))), 0.1)
+        self.assertGreater(self.flagged("a", fan_log("later", 100, loud=range(100))), 0.8)
+
+    def test_a_job_with_new_logarithms_is_not_judged_by_the_old_model(self):
+        self.train_on(a=fan_log("a", 1500))
+        job = content(self.fleet.path("job.toml")).decode()
+        write(self.fleet.path("job.toml"), job.replace('"rpm"', '{ log = "rpm" }'))
+        self.start()
+        self.assertEqual(self.states(), {"a": ("current", "2")})
+        self.assertEqual(self.fleet.decisions()["a"]["left_out_percent"], 0)
+
+    def test_odd_data_hold_back_no_model_with_a_baseline(self):
+        self.train_on(a=fan_log("a", 400), b=fan_log("b", 400), c=fan_log("c", 400), d=fan_log("d", 400, noise=1e-8))
+        self.assertIn("odd data: 'd'", self.start())
+        self.assertEqual(self.states(), dict.fromkeys("abcd", ("current", "2")))
 
     def test_a_sensor_stays_dead_after_its_last_value_has_left_the_log(self):
         def write_days(path, days, dead_from):

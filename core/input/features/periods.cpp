@@ -1,6 +1,6 @@
 // Gives each row the label of its period, and the normal class if it has none. For an anomaly
-// model, it leaves the rows of all periods out. It follows the resampler, where a label would hold
-// until the next reading.
+// model, it marks the rows of normal periods, and leaves those of all others out. It follows the
+// resampler, where a label would hold until the next reading.
 #include <algorithm>
 #include <map>
 #include <memory>
@@ -45,6 +45,7 @@ class PeriodStep : public RowFilter {
     if (!periods_.problem()) return periods_.problem().error();
     return periods_.match(finder_, *row.time, row.group);
   }
+  bool leaves_out(const Period& period) const { return periods_.leaves_out(period); }
   bool has_periods() const { return !finder_.empty(); }
   bool has_seen_dates() const { return periods_.newest().has_value(); }
 
@@ -62,13 +63,16 @@ class LeaveOutPeriods final : public PeriodStep {
     if (is_dated(row)) {
       const auto period = period_of(row);
       if (!period) return period.error();
-      is_inside_ = *period != nullptr;
+      if (*period != period_) is_left_out_ = *period != nullptr && leaves_out(**period);
+      period_ = *period;
     }
-    return is_inside_ ? Status() : RowFilter::add(row);
+    row.is_marked = period_ != nullptr;
+    return is_left_out_ ? Status() : RowFilter::add(row);
   }
 
   Status end() override {
-    is_inside_ = false;
+    period_ = nullptr;
+    is_left_out_ = false;
     return RowFilter::end();
   }
 
@@ -79,7 +83,8 @@ class LeaveOutPeriods final : public PeriodStep {
   }
 
  private:
-  bool is_inside_ = false;
+  const Period* period_ = nullptr;  // of the last row with a date
+  bool is_left_out_ = false;
 };
 
 class LabelByPeriods final : public PeriodStep {

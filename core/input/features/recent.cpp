@@ -1,4 +1,4 @@
-// Drops the rows that are older than data.keep, unless a labelled period needs them. A row without
+// Drops the rows that are older than data.keep, unless a trained period needs them. A row without
 // a date goes with the previous one.
 #include <memory>
 
@@ -14,8 +14,8 @@ class RecentStep final : public RowFilter {
 
   Status begin(const RowLayout& layout) override {
     old_ = false;
-    if (reading().found.periods != nullptr && reading().has_labels())
-      periods_ = reading().found.periods->finder_of(reading().source);
+    if (reading().found.periods != nullptr)
+      periods_ = reading().found.periods->finder_of_trained(reading().source);
     return RowFilter::begin(layout);
   }
 

@@ -95,12 +95,31 @@ void LogPeriods::read(const std::string& path, const DataFiles& files) {
   }
 }
 
-PeriodFinder LogPeriods::finder_of(const Source& source) const {
+std::vector<const Period*> LogPeriods::periods_of(const Source& source) const {
   std::vector<const Period*> periods;
   for (const std::string& path : source.period_tables)
     if (const auto table = tables_.find(path); table != tables_.end())
       for (const Period& period : table->second.periods) periods.push_back(&period);
+  return periods;
+}
+
+PeriodFinder LogPeriods::finder_of(const Source& source) const {
+  return PeriodFinder(periods_of(source));
+}
+
+PeriodFinder LogPeriods::finder_of_trained(const Source& source) const {
+  std::vector<const Period*> periods = periods_of(source);
+  std::erase_if(periods, [this](const Period* period) { return leaves_out(*period); });
   return PeriodFinder(std::move(periods));
+}
+
+bool LogPeriods::is_normal(const Period& period) const {
+  return lower_case(period.label) ==
+         (spec_.normal_class.empty() ? "normal" : lower_case(spec_.normal_class));
+}
+
+bool LogPeriods::leaves_out(const Period& period) const {
+  return period.label.empty() || (use_ == Use::LeaveOut && !is_normal(period));
 }
 
 Result<const Period*> LogPeriods::match(PeriodFinder& finder, const WrittenTime& time,
@@ -158,10 +177,9 @@ std::string LogPeriods::summary() const {
   std::vector<std::string> parts;
   for (const auto& [path, table] : tables_)
     for (const Period& period : table.periods) {
-      const bool is_left_out = use_ == Use::LeaveOut || period.label.empty();
       parts.push_back(counted(rows_of(period), "row") +
-                      (is_left_out ? " left out" : " of " + quoted_text(period.label)) + " (" +
-                      place_text({name_part(path), period.place.line}) + ")");
+                      (leaves_out(period) ? " left out" : " of " + quoted_text(period.label)) +
+                      " (" + place_text({name_part(path), period.place.line}) + ")");
     }
   return parts.empty() ? "" : "periods: " + list_text(parts, kShown);
 }
@@ -177,7 +195,7 @@ std::string LogPeriods::doubt_of_end(const Period& period) const {
   if (!covers_new_rows(period)) return "";
   const std::string place = place_text(period.place);
   const std::string until = period.to ? " until " + period_time_text(*period.to) : "";
-  if (use_ == Use::Labels && lower_case(period.label) == lower_case(spec_.normal_class))
+  if (is_normal(period))
     return place + ": the period marks every new row as " + quoted_text(period.label) + until +
            ", so it hides all later alarms, and their faults are learned as normal; repeat "
            "`signet-agent label` with its start, its class, and an end within the log";
@@ -194,9 +212,8 @@ std::vector<std::string> LogPeriods::remarks(bool is_selection) const {
   for (const auto& [path, table] : tables_)
     for (const Period& period : table.periods) {
       // Rows that are only to be left out may well be gone.
-      const bool may_be_gone = use_ == Use::LeaveOut || period.label.empty();
       const bool is_past = is_selection || (oldest_ && period.to && period.to->day <= oldest_->day);
-      if (rows_of(period) == 0 && !(may_be_gone && is_past)) empty.push_back(&period);
+      if (rows_of(period) == 0 && !(leaves_out(period) && is_past)) empty.push_back(&period);
       if (std::string doubt = doubt_of_end(period); !doubt.empty())
         remarks.push_back(std::move(doubt));
     }

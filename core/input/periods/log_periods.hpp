@@ -52,6 +52,12 @@ class LogPeriods {
   const std::map<std::string, PeriodTable>& tables() const { return tables_; }
   /// Valid as long as this object.
   PeriodFinder finder_of(const Source& source) const;
+  /// The same without the periods that are left out, whose rows data.keep need not keep.
+  PeriodFinder finder_of_trained(const Source& source) const;
+  /// True for the label of the job's normal class, or else "normal", in any letter case.
+  bool is_normal(const Period& period) const;
+  /// True if its rows are not trained: it has no label, or marks a fault for an anomaly model.
+  bool leaves_out(const Period& period) const;
 
   /// Counts a row with a dated time, and returns its period; null if it has none. Fails if two
   /// periods give it different labels, or if an ambiguous date decides it.
@@ -83,6 +89,7 @@ class LogPeriods {
   };
 
   void read(const std::string& path, const DataFiles& files);
+  std::vector<const Period*> periods_of(const Source& source) const;
   std::string doubt_of_end(const Period& period) const;
 
   DataSpec spec_;

@@ -259,7 +259,7 @@ TEST_CASE("the rows of intervals are labelled by their middles, however sparse t
   }
 }
 
-TEST_CASE("an anomaly job trains without the rows of all periods", "[periods]") {
+TEST_CASE("an anomaly job trains without the rows of faults and repairs", "[periods]") {
   const TextDisk disk{{"log.csv", log_text()},
                       {"log.labels", std::string(kClog) + "2026-03-05 00:50,,\n"}};
   const std::vector<float> values = test::raw_features(*load(disk, anomalies()));
@@ -275,6 +275,24 @@ TEST_CASE("an anomaly job trains without the rows of all periods", "[periods]") 
   CHECK(load({{"log.csv", "x\n1\n2\n"}, {"log.labels", broken}}, anomalies())->size() == 2);
   CHECK(load({{"log.csv", log_text()}, {"log.labels", broken}}, anomalies()).error().place.line ==
         2);
+}
+
+TEST_CASE("an anomaly job trains on the rows of a normal period, and marks them", "[periods]") {
+  const TextDisk disk{
+      {"log.csv", log_text()},
+      {"log.labels", std::string(kClog) + "2026-03-04 23:10,2026-03-04 23:25,Normal\n"}};
+  DataSpec spec = anomalies();
+  spec.series.rows = 8;
+  spec.series.derive = Derive::Running;
+  const auto data = load(disk, spec);
+  REQUIRE(data->size() == 100);
+  for (std::size_t i = 0; i < data->size(); ++i)
+    CHECK(data->origins().is_marked(i) == (i >= 10 && i < 25));
+  CHECK(data->notes().series.contains("20 rows left out (log.labels:2), 15 rows of 'Normal'"));
+  CHECK(remarks(
+      load({{"log.csv", log_text()}, {"log.labels", "from,to,label\n2026-03-04 23:10,,normal\n"}},
+           spec),
+      "it hides all later alarms"));
 }
 
 TEST_CASE("an anomaly job names each table that it ignores", "[periods]") {
