@@ -45,6 +45,12 @@ TrainingLosses losses_of(const StatusAnswer& status, const Job& job, const JobHi
   return losses;
 }
 
+/// In a classifier, far values may be the very fault that the board needs the model for. With
+/// running inputs, each board scores with a baseline of its own values.
+bool is_harmed_by_odd_data(const Job& job) {
+  return !has_accuracy(job.model.loss) && job.data.series.derive != Derive::Running;
+}
+
 /// Leaves out boards that were revoked or renamed since. Fails like parse_job().
 Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
                                     const RunFolders& folders, const ModelServer& models) {
@@ -67,8 +73,7 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
     if (!models.knows(agent.name) || (!is_in && found.attendance.took_part())) continue;
     // A forecast falls back on the trivial answer by itself.
     if (run.status.quality.is_of_network) found.loses_to_trivial = false;
-    // In a classifier, far values may be the very fault that the board needs the model for.
-    if (found.outvoted && !has_accuracy(job->model.loss)) attendance.odd_boards.insert(agent.name);
+    if (found.outvoted && is_harmed_by_odd_data(*job)) attendance.odd_boards.insert(agent.name);
     if (is_in && run.status.round > 0) attendance.joined.insert(agent.name);
     attendance.boards[agent.name] = std::move(found);
   }
