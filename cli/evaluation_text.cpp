@@ -154,6 +154,20 @@ double quantile(const std::vector<double>& errors, double share) {
   return errors[static_cast<std::size_t>(std::lround(share * last))];
 }
 
+std::string faulty_rows(const AlarmCounts& counts) {
+  if (counts.faulty_samples == 0) return "";
+  const double share =
+      static_cast<double>(counts.faulty_above) / static_cast<double>(counts.faulty_samples);
+  std::string rows =
+      table_row("faults found", fmt::format("{} of {} ({})", counts.faulty_above,
+                                            counted(counts.faulty_samples, "faulty sample"),
+                                            share_text(share, counts.faulty_samples)));
+  if (counts.auc)
+    rows += table_row("AUC", fmt::format("{:.4f}  (of the scores: 1 is perfect, and 0.5 is chance)",
+                                         *counts.auc));
+  return rows;
+}
+
 std::string alarm_rows(const AlarmCounts& counts) {
   const double share =
       static_cast<double>(counts.normal_above) / static_cast<double>(counts.normal_samples);
@@ -165,7 +179,8 @@ std::string alarm_rows(const AlarmCounts& counts) {
                                                  counts.alarms, above));
   return table_row("false alarms", fmt::format("{} of {}; {}", counts.false_alarms,
                                                counted(counts.alarms, "alarm"), above)) +
-         table_row("events found", fmt::format("{} of {}", counts.events_found, counts.events));
+         table_row("events found", fmt::format("{} of {}", counts.events_found, counts.events)) +
+         faulty_rows(counts);
 }
 
 Json alarms_json(const AlarmCounts& counts) {
@@ -173,6 +188,9 @@ Json alarms_json(const AlarmCounts& counts) {
           {"false", counts.false_alarms},
           {"normal_samples", counts.normal_samples},
           {"normal_above_threshold", counts.normal_above},
+          {"faulty_samples", counts.has_labels ? Json(counts.faulty_samples) : Json()},
+          {"faulty_above_threshold", counts.has_labels ? Json(counts.faulty_above) : Json()},
+          {"auc", or_null(counts.auc)},
           {"events", counts.has_labels ? Json(counts.events) : Json()},
           {"events_found", counts.has_labels ? Json(counts.events_found) : Json()}};
 }

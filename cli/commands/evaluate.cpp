@@ -18,6 +18,7 @@
 #include "core/predict/evaluation/evaluation.hpp"
 #include "core/predict/evaluation/past_forecasts.hpp"
 #include "core/predict/evaluation/trained_part.hpp"
+#include "core/predict/evaluation/verdict.hpp"
 #include "core/predict/evaluation/worst_part.hpp"
 #include "core/predict/intervals/intervals.hpp"
 #include "core/predict/predict.hpp"
@@ -113,6 +114,17 @@ Result<Evaluation> evaluate_with_parts(const EvaluateCommand& command, Predictor
   return evaluation;
 }
 
+/// An anomaly model is meant to reconstruct faults badly, so the trivial answer is no yardstick for
+/// data that have some.
+void withdraw_verdict(Quality& quality) {
+  Quality judged = quality;
+  judged.warnings.clear();
+  add_warnings(judged);
+  for (const std::string& doubt : judged.warnings) std::erase(quality.warnings, doubt);
+  quality.trivial = {};
+  quality.trivial_answer.clear();
+}
+
 ExitCode write_plot(const EvaluateCommand& command, Plot& plot, const PlotInput& input) {
   if (auto added = plot.add(input); !added) return failed_with(ExitCode::Data, added.error());
   const std::string svg = plot.svg(command.model + " on " + command.data, input.evaluation.quality);
@@ -140,7 +152,7 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   const auto threshold = threshold_of(command, predictor);
   if (!threshold) return failed_with(ExitCode::Data, threshold.error());
   const ModelCard& card = predictor.card();
-  const auto network = evaluate_with_parts(command, predictor, *data, {});
+  auto network = evaluate_with_parts(command, predictor, *data, {});
   if (!network)
     return failed_with(ExitCode::Data, with_prefix(command.data + ": ", network.error()));
   Evaluation evaluation = *network;
@@ -170,6 +182,11 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
     if (!counts) return failed_with(ExitCode::Data, counts.error());
     for (const std::string& line : counts->remarks) log_warning("{}", line);
     evaluation.alarms = *counts;
+    if (counts->faulty_samples > 0)
+      for (Evaluation* one : {&evaluation, &*network}) {
+        withdraw_verdict(one->quality);
+        if (one->trained) withdraw_verdict(one->trained->others);
+      }
   }
   const ExitCode shown = show_answer(command.json ? evaluation_json(card, evaluation, *network)
                                                   : evaluation_table(card, evaluation, *network));

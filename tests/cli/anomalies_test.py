@@ -143,14 +143,30 @@ class Anomalies(Workbench):
                          ([*row, label, "fine", ""] for row, label in zip(rows, labels)))
         options = ["evaluate", "m.a.safetensors", "labelled.csv", "--false-alarms", "0.2%"]
         above = sum(a["anomaly"] for a, label in zip(answers, labels) if label == 0)
-        self.assertEqual(json.loads(self.signet(*options, "--labels", "fault", "--json").stdout)["alarms"],
-                         {"count": 2, "false": 1, "normal_samples": 675, "normal_above_threshold": above,
-                          "events": 2, "events_found": 1})
+        normal, faulty = ([a["score"] for a, label in zip(answers, labels) if label == kind] for kind in (0, 1))
+        counts = json.loads(self.signet(*options, "--labels", "fault", "--json").stdout)["alarms"]
+        self.assertAlmostEqual(counts.pop("auc"), np.mean([[f > n for f in faulty] for n in normal]), places=3)
+        self.assertEqual(counts, {"count": 2, "false": 1, "normal_samples": 675, "normal_above_threshold": above,
+                                  "faulty_samples": 15, "faulty_above_threshold": 5, "events": 2, "events_found": 1})
         self.assertRegex(self.signet(*options, "--labels", "fault").stdout,
                          r"false alarms +1 of 2 alarms; .* of 675 normal samples.*\n +events found +1 of 2")
         self.assertRegex(self.signet(*options).stdout, "false alarms +2, if all samples are normal")
         for column, words in (("flow", "is an input"), ("note", "0 or false"), ("spare", "is empty"), ("x", "'x'")):
             self.assertIn(words, self.signet(*options, "--labels", column, code=4).stderr)
+
+    def test_faults_that_are_reconstructed_badly_cast_no_doubt_on_the_model(self) -> None:
+        self.train()
+        rows = with_fault(with_fault(pump(400, 3), 300, 400, 0, 9000), 300, 400, 1, -900)
+        self.write_table("labelled.csv", [*COLUMNS, "fault", "none"],
+                         ([*row, int(i >= 300), 0] for i, row in enumerate(rows)))
+        options = ["evaluate", "m.a.safetensors", "labelled.csv", "--labels"]
+        self.assertIn("better than the trivial", self.signet(*options, "none").stdout)
+        text = self.signet(*options, "fault").stdout
+        self.assertNotIn("trivial", text)
+        self.assertRegex(text, r"faults found +100 of 100 faulty samples \(100(\.0+)? %\)\n +AUC +1\.0000")
+        result = json.loads(self.signet(*options, "fault", "--json").stdout)
+        self.assertEqual((result["verdict"], result["warnings"]), ("", []))
+        self.assertIsNone(json.loads(self.signet(*options, "none", "--json").stdout)["alarms"]["auc"])
 
     def test_the_alarm_of_a_lasting_fault_lasts(self) -> None:
         self.train()
@@ -274,7 +290,8 @@ class Anomalies(Workbench):
         np.testing.assert_allclose(json.loads(self.model("m.a.safetensors")[0]["missing"]), means, atol=1e-3)
 
     def test_single_errors_and_tails_below_one_get_no_logarithm(self) -> None:
-        rows = [[flow / 1e9, 65535 if i == 7 else bar, 1e6 + 100 * bar] for i, (flow, bar, _) in enumerate(traffic(900, 1))]
+        rows = [[flow / 1e9, bar, 1e6 + 100 * bar] for flow, bar, _ in traffic(900, 1)]
+        rows[7][1] = 5000
         self.write_log("a.csv", rows)
         self.assertIn('["flow", "bar", "=amps"]', self.signet("init", "a.csv", "--anomalies").stdout)
 

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <utility>
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
-#include "core/data/names.hpp"
 #include "core/input/periods/log_periods.hpp"
 
 namespace signet {
@@ -79,8 +79,7 @@ class PeriodTruth {
     const auto period = periods_.match(finder_, *place.time, place.group);
     if (!period && problem_) problem_ = period.error();
     if (!period || (*period != nullptr && (*period)->label.empty())) return Truth::Unknown;
-    const bool is_normal = *period == nullptr || lower_case((*period)->label) == "normal";
-    return is_normal ? Truth::Normal : Truth::Fault;
+    return *period == nullptr || periods_.is_normal(**period) ? Truth::Normal : Truth::Fault;
   }
 
   const Status& problem() const { return problem_; }
@@ -100,13 +99,29 @@ class PeriodTruth {
   Status problem_;
 };
 
+/// The area under the ROC curve. Equal scores count half.
+std::optional<double> auc_of(std::vector<float> normal, const std::vector<float>& faulty) {
+  if (normal.empty() || faulty.empty()) return std::nullopt;
+  std::ranges::sort(normal);
+  double halves = 0;
+  for (const float score : faulty) {
+    const auto equal = std::ranges::equal_range(normal, score);
+    halves +=
+        2 * static_cast<double>(equal.begin() - normal.begin()) + static_cast<double>(equal.size());
+  }
+  return halves / 2 / static_cast<double>(normal.size()) / static_cast<double>(faulty.size());
+}
+
 class Counter {
  public:
   /// Without `truth_of`, all samples count as normal.
   Counter(TruthOf truth_of, const JudgedSampleVisitor& visit)
       : truth_of_(std::move(truth_of)), visit_(visit) {}
 
-  const AlarmCounts& counts() const { return counts_; }
+  AlarmCounts finish() && {
+    counts_.auc = auc_of(std::move(normal_scores_), faulty_scores_);
+    return std::move(counts_);
+  }
 
   void add(const AnswerBatch& batch) {
     const auto& [file, places, inputs, found] = batch;
@@ -117,6 +132,7 @@ class Counter {
       const Truth truth = truth_of_ ? truth_of_(file, places[i]) : Truth::Normal;
       const bool is_fault = truth == Truth::Fault;
       if (truth != Truth::Unknown) count(group, found.alarms[i].is_anomaly, is_fault);
+      if (truth != Truth::Unknown && truth_of_) keep_score(found.errors[i], is_fault);
       if (visit_) visit_({file, places[i], found.errors[i], found.alarms[i], is_fault});
     }
   }
@@ -128,8 +144,14 @@ class Counter {
     bool in_event = false, is_found = false;
   };
 
+  /// A score that is no number is an anomaly, so it ranks highest.
+  void keep_score(double score, bool is_fault) {
+    (is_fault ? faulty_scores_ : normal_scores_)
+        .push_back(static_cast<float>(std::fmin(score, double{std::numeric_limits<float>::max()})));
+  }
+
   void count(Group& group, bool is_anomaly, bool is_fault) {
-    counts_.normal_samples += is_fault ? 0 : 1;
+    ++(is_fault ? counts_.faulty_samples : counts_.normal_samples);
     if (!std::exchange(group.in_event, is_fault) && is_fault) {
       ++counts_.events;
       group.is_found = false;
@@ -140,7 +162,7 @@ class Counter {
       ++counts_.false_alarms;
       group.alarm = Alarm::False;
     }
-    counts_.normal_above += is_fault ? 0 : 1;
+    ++(is_fault ? counts_.faulty_above : counts_.normal_above);
     if (!is_fault) return;
     counts_.false_alarms -= std::exchange(group.alarm, Alarm::True) == Alarm::False ? 1 : 0;
     counts_.events_found += std::exchange(group.is_found, true) ? 0 : 1;
@@ -149,6 +171,7 @@ class Counter {
   TruthOf truth_of_;
   const JudgedSampleVisitor& visit_;
   std::map<std::string, Group> groups_;
+  std::vector<float> normal_scores_, faulty_scores_;
   AlarmCounts counts_{.has_labels = truth_of_ != nullptr};
 };
 
@@ -164,7 +187,7 @@ Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& opti
     AnswerReader reader(predictor, options, [&](const AnswerBatch& batch) { counter.add(batch); });
     reader.fill_dead_columns();  // An event that a dead column hides must count as missed.
     if (auto read = reader.read(sources, files, needs_times); !read) return read.error();
-    return counter.counts();
+    return std::move(counter).finish();
   };
   if (!labels) return count_by({}, false);
   if (!names_period_table(*labels, spec, files)) {

@@ -15,6 +15,9 @@ namespace signet {
 struct AlarmCounts {
   bool has_labels = false;                             ///< otherwise all samples count as normal
   std::uint64_t normal_samples = 0, normal_above = 0;  ///< and those above the threshold
+  std::uint64_t faulty_samples = 0, faulty_above = 0;
+  /// The chance that a faulty sample scores higher than a normal one; none without both kinds.
+  std::optional<double> auc = {};
   std::uint64_t alarms = 0;
   std::uint64_t false_alarms = 0;  ///< whose anomalies are normal samples, and none a fault
   std::uint64_t events = 0, events_found = 0;  ///< and those with an anomaly
