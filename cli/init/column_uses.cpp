@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
 #include <map>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -181,18 +183,35 @@ bool has_long_tail(const SurveyedColumn& column) {
   return median >= 1 && *tail > kTailOfMedian * median;
 }
 
-/// True if the largest thousandth of the values, by size, lies far above the largest tenth. One
-/// such value would dominate the running inputs for many rows, and raise a false alarm. The largest
-/// value alone makes no tail, and signed_log() does not shorten one that stays below 1.
-bool has_rare_peaks(const SurveyedColumn& column) {
-  constexpr double kPeakFactor = 7;
-  std::vector<double> sizes = column.known_values();
-  std::erase(sizes, 0.0);
-  if (sizes.size() < kTailValuesMin) return false;
-  for (double& size : sizes) size = 1 + std::abs(size);
+/// For the values other than 0 of one board: 1 + |value|, as a multiple of its 90th percentile.
+std::vector<double> relative_sizes(std::span<const double> values) {
+  std::vector<double> sizes;
+  for (const double value : values)
+    if (value != 0 && !std::isnan(value)) sizes.push_back(1 + std::abs(value));
+  if (sizes.empty()) return sizes;
   std::ranges::sort(sizes);
-  const std::size_t last = sizes.size() - 1;
-  return sizes[last * 999 / 1000] > kPeakFactor * sizes[last * 9 / 10];
+  const double usual = sizes[(sizes.size() - 1) * 9 / 10];
+  for (double& size : sizes) size /= usual;
+  return sizes;
+}
+
+/// True if a thousandth of the values lie far above what is usual on their board. One such value
+/// would dominate the running inputs for many rows, and raise a false alarm. The largest value
+/// alone makes no tail, and signed_log() does not shorten one that stays below 1.
+bool has_rare_peaks(const SurveyedColumn& column, std::span<const std::size_t> board_starts) {
+  constexpr double kPeakFactor = 7;
+  const std::span values(column.values);
+  std::vector<double> sizes;
+  for (std::size_t board = 0; board < board_starts.size(); ++board) {
+    const std::size_t end =
+        board + 1 < board_starts.size() ? board_starts[board + 1] : values.size();
+    std::ranges::copy(relative_sizes(values.first(end).subspan(board_starts[board])),
+                      std::back_inserter(sizes));
+  }
+  if (sizes.size() < kTailValuesMin) return false;
+  const auto peak = sizes.begin() + (std::ssize(sizes) - 1) * 999 / 1000;
+  std::ranges::nth_element(sizes, peak);
+  return *peak > kPeakFactor;
 }
 
 /// True if the variance within the classes is clearly below that of the whole column.
@@ -415,8 +434,11 @@ class Chooser {
 
   /// A target with a long tail probably grows in proportion to such inputs.
   void choose_logarithms() {
-    const auto has_tail = command_.anomalies ? has_rare_peaks : has_long_tail;
-    const auto is_long = [&](std::size_t i) { return has_tail(survey_.columns[i]); };
+    const auto is_long = [this](std::size_t i) {
+      const SurveyedColumn& column = survey_.columns[i];
+      return command_.anomalies ? has_rare_peaks(column, survey_.board_starts)
+                                : has_long_tail(column);
+    };
     if (std::ranges::any_of(uses_.with(ColumnUse::Target), is_long)) return;
     for (const std::size_t i : uses_.with(ColumnUse::Feature))
       if (is_long(i)) uses_.logarithms.push_back(i);

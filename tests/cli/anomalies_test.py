@@ -156,9 +156,9 @@ class Anomalies(Workbench):
 
     def test_faults_that_are_reconstructed_badly_cast_no_doubt_on_the_model(self) -> None:
         self.train()
-        rows = with_fault(with_fault(pump(400, 3), 300, 400, 0, 9000), 300, 400, 1, -900)
+        rows = with_fault(with_fault(pump(130, 3), 30, 130, 0, 9000), 30, 130, 1, -900)
         self.write_table("labelled.csv", [*COLUMNS, "fault", "none"],
-                         ([*row, int(i >= 300), 0] for i, row in enumerate(rows)))
+                         ([*row, int(i >= 30), 0] for i, row in enumerate(rows)))
         options = ["evaluate", "m.a.safetensors", "labelled.csv", "--labels"]
         self.assertIn("better than the trivial", self.signet(*options, "none").stdout)
         text = self.signet(*options, "fault").stdout
@@ -288,6 +288,12 @@ class Anomalies(Workbench):
 
         means = np.nanmean(running_inputs(of_logarithms(traffic(900, 1))), 0)
         np.testing.assert_allclose(json.loads(self.model("m.a.safetensors")[0]["missing"]), means, atol=1e-3)
+
+    def test_the_level_of_one_board_neither_hides_nor_makes_a_tail(self) -> None:
+        self.write_log("boards/a.csv", [[flow, bar, 5 + bar] for flow, bar, _ in traffic(900, 1)])
+        self.write_log("boards/b.csv", [[1e9 * bar, bar, 5 + bar] for _, bar, _ in traffic(900, 2)])
+        self.write_log("boards/c.csv", [[bar, 1e3 * bar, 5 + bar] for _, bar, _ in traffic(90, 3)])
+        self.assertIn('[{ log = "flow" }, "bar", "=amps"]', self.signet("init", "boards", "--anomalies").stdout)
 
     def test_single_errors_and_tails_below_one_get_no_logarithm(self) -> None:
         rows = [[flow / 1e9, bar, 1e6 + 100 * bar] for flow, bar, _ in traffic(900, 1)]

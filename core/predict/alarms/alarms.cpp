@@ -24,7 +24,8 @@ constexpr double kFactorMax = 20;
 /// normal.
 constexpr double kRiseMax = 10;
 /// A logarithm shrinks the score of a flood to less than kRiseMax, so the threshold follows no such
-/// score beyond this multiple of itself. Harmless steps of other columns often score higher.
+/// score beyond this multiple of itself. Harmless steps of other columns often score higher, so
+/// this only applies if the logarithms' share of the score exceeds the usual score of all columns.
 constexpr double kLogarithmRiseMax = 3;
 /// The causes of an alarm are the columns with at least this share of the largest blame.
 constexpr double kCauseShare = 0.25;
@@ -130,9 +131,9 @@ double Alarms::threshold_of(const Group& group, const SamplePlace& place) const 
 bool Alarms::may_be_drift(double score, double threshold, std::span<const float> parts) const {
   using namespace alarms_detail;
   if (logarithms_.empty() || score <= kLogarithmRiseMax * threshold) return true;
-  const double cause_min = kCauseShare * double{std::ranges::max(parts)};
-  return std::ranges::none_of(logarithms_,
-                              [&](std::size_t i) { return double{parts[i]} >= cause_min; });
+  double of_logarithms = 0;
+  for (const std::size_t i : logarithms_) of_logarithms += double{parts[i]};
+  return score * of_logarithms <= usual_ * std::accumulate(parts.begin(), parts.end(), 0.0);
 }
 
 void Alarms::remember(Group& group, double score) const {

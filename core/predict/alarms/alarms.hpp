@@ -18,7 +18,7 @@ namespace signet {
 ///
 /// With running inputs, the threshold is higher in the first rows of a series, whose means scatter
 /// more. Unless it is fixed, it also rises with the median of the recent scores, to at most ten
-/// times its start. It does not follow scores far above it that a column with a logarithm causes.
+/// times its start. It does not follow scores far above it while logarithms are unusual.
 class Alarms {
  public:
   /// The share of normal samples above the base score, unless the user gives another.

@@ -51,7 +51,7 @@ struct Stream {
   }
 };
 
-TEST_CASE("the threshold follows no high score that a logarithm causes", "[core][predict]") {
+TEST_CASE("the threshold follows no high score while a logarithm is unusual", "[core][predict]") {
   ModelCard card = running_model({"heat", "bytes"}).card;
   card.data.table.logarithms = {"bytes"};
   // The threshold starts at 6.
@@ -62,9 +62,9 @@ TEST_CASE("the threshold follows no high score that a logarithm causes", "[core]
     return anomalies;
   };
   CHECK(anomalies_of(19, {1, 18}) == 600);
-  CHECK(anomalies_of(19, {14, 5}) == 600);
+  CHECK(anomalies_of(19, {17.5, 1.5}) == 600);
   CHECK(anomalies_of(17, {1, 16}) == 125);
-  CHECK(anomalies_of(19, {18, 1}) == 125);
+  CHECK(anomalies_of(19, {18.5, 0.5}) == 125);
   card.data.table.logarithms.clear();
   CHECK(anomalies_of(19, {1, 18}) == 125);
 }
