@@ -29,6 +29,7 @@
 #include "agent/finder/finder.hpp"
 #include "agent/join/join.hpp"
 #include "agent/label/label.hpp"
+#include "agent/label/mark_files.hpp"
 #include "agent/model/later_rows.hpp"
 #include "agent/model/normal_rows.hpp"
 #include "agent/model/stored_model.hpp"
@@ -278,6 +279,7 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   const auto data = std::make_shared<BoardData>(config.data_path, config.shard, config.keep,
                                                 parse_memory(config.data_memory).value_or(0),
                                                 config.renamed, config.encoding);
+  data->set_further_periods(config.further_periods);
   AgentDaemon daemon(config, **transport, waker, signals,
                      saving_name(trainer_factory(config, options.trainer_command, data,
                                                  *std::move(privacy), waker),
@@ -392,6 +394,7 @@ ExitCode run_agent(const AgentOptions& options) {
         memory_total() / 1'000'000);
   if (!config->key_file.empty())
     config->model.first_name = EnrolledName(config->key_file, service_state_folder()).first();
+  config->further_periods = mark_tables(*config, service_state_folder());
   if (!options.check) return run_service(options, *config);
   if (auto there = check_data(*config, true); !there) return fail(ExitCode::Data, there.error());
   if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());

@@ -26,7 +26,8 @@ Result<DataSizes> measure_job(const AgentConfig& config, BoardData& data, const 
     save_job(files, job);
   }
   if (!sizes) return sizes;
-  for (const std::string& remark : unused_marks(job.data, path, *sizes, plain_files())) {
+  for (const std::string& remark :
+       unused_marks(job.data, path, *sizes, config.own_files(plain_files()))) {
     log_warning("{}", remark);
     sizes->has_unused_marks = true;
   }

@@ -75,11 +75,14 @@ struct AgentConfig {
   PrivacyRules privacy = {};
   std::map<std::string, std::string> job_paths = {};  ///< in place of data_path, by the job's name
   std::string encoding = {};                          ///< of this board's logs; "": as the job says
+  /// Not a key: the tables of the coordinator's marks, as in DataFiles; see mark_tables().
+  std::map<std::string, std::string> further_periods = {};
 
-  /// `files` with the column names and the encoding of this board's logs.
+  /// `files` with the column names, the encoding and the further periods of this board's logs.
   DataFiles own_files(DataFiles files) const {
     files.renamed = renamed;
     files.encoding = encoding;
+    files.further_periods = further_periods;
     return files;
   }
 

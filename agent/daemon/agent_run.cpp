@@ -160,6 +160,7 @@ void AgentRun::perform_one(LoadData& action) {
   kept_start_ = parts_.model.kept_start(action.job, action.name);
   // An offered model of faults must judge the log before the board trains on it.
   loads_after_offers_ = takes_labels_from_periods(action.job.data);
+  parts_.prepare_marks(action.job);
   loads_.emplace_back([this, held = std::move(held), kept = kept_start_,
                        job = std::move(action.job),
                        name = std::move(action.name)]() mutable -> Worker::Completion {
@@ -189,7 +190,8 @@ void AgentRun::perform_one(LoadData& action) {
 }
 
 bool AgentRun::may_load() const {
-  return !loads_.empty() && !(loads_after_offers_ && parts_.has_open_offer());
+  return !loads_.empty() && !parts_.settles_marks() &&
+         !(loads_after_offers_ && parts_.has_open_offer());
 }
 
 void AgentRun::load_unless_held() {

@@ -64,6 +64,8 @@ AgentDaemon::AgentDaemon(const AgentConfig& config, AgentTransport& transport, W
   // Chosen before the data are loaded: the questions that kernels are tested with take memory.
   best_kernels();
   parts_.has_open_offer = [this] { return offers_.has_open_offer(steady_now()); };
+  parts_.prepare_marks = [this](const Job& job) { offers_.prepare_marks(job); };
+  parts_.settles_marks = [this] { return offers_.settles_marks(); };
   // The board may have missed the end of the run, and its local layers are needed.
   offers_.before_offer([this](RunId run) {
     if (!run_->ended() && run == run_->session().run()) run_->store_model();

@@ -117,7 +117,7 @@ bool BoardData::ages() const {
 
 bool BoardData::unchanged() const {
   if (!format_->file_is_sample) {
-    const auto now = find_sources(spec_, {path_}, Part::Train, list_folder, true);
+    const auto now = find_with_periods(spec_, path_, Part::Train, machine_, true);
     if (now ? now->files != files_ : !files_.empty()) return false;
   }
   return !ages() &&
@@ -189,6 +189,7 @@ Result<BoardSamples> BoardData::load_beside(const std::string& path, const DataS
       return *kept;
   }
   BoardData other(path, shard_, keep_, storage_.memory_max, machine_.renamed, machine_.encoding);
+  other.set_further_periods(machine_.further_periods);
   other.owns_saved_copy_ = false;
   const auto data = other.load(spec);
   if (!data) return data.error();
@@ -278,7 +279,7 @@ Result<Dataset> BoardData::read() {
   stamps_.clear();
   outdated_ = true;
   const DataFiles files = stamped_files();
-  auto sources = find_sources(spec_, {path_}, Part::Train, files.list, true);
+  auto sources = find_with_periods(spec_, path_, Part::Train, files, true);
   if (!sources) return sources.error();
   if (!format_->file_is_sample) files_ = sources->files;
   for (FileStamp& stamp : stamps_of(files_)) stamps_.push_back(std::move(stamp));
@@ -301,7 +302,7 @@ Result<Dataset> BoardData::read() {
 /// not expect that data.delete_old counts or deletes it.
 bool BoardData::allows_deleting(Sources& sources) const {
   if (!keep_.deletes) return false;
-  const auto named = find_sources(spec_, {path_}, Part::Train, machine_.list);
+  const auto named = find_with_periods(spec_, path_, Part::Train, machine_, false);
   for (const Source& file : sources.files) {
     const std::string name = name_part(file.path);
     if (with_rotation_last(name) == name || (named && std::ranges::count(named->files, file) > 0))

@@ -40,6 +40,11 @@ class BoardData {
   /// Sets the path for the following calls, and forgets the data of another one.
   void use_path(const std::string& path);
 
+  /// See DataFiles::further_periods. Call it before any data are read.
+  void set_further_periods(std::map<std::string, std::string> tables) {
+    machine_.further_periods = std::move(tables);
+  }
+
   /// See Retention::delete_old().
   void set_other_jobs(std::map<std::string, std::string> paths) { other_jobs_ = std::move(paths); }
 

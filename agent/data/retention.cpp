@@ -243,8 +243,10 @@ void Retention::add_doubts_of_job(const std::string& job, const std::string& pat
 void Retention::add_doubts_of_periods(const std::map<std::string, std::string>& other_jobs,
                                       std::map<std::string, std::string>& doubts) {
   std::map<std::string, std::vector<std::string>> of_others;
+  DataSpec of_any_job = spec_;  // A private job must spare the marks that only the others read.
+  of_any_job.unreadable_max = kUnreadableMax;
   for (const auto& [job, path] : other_jobs)
-    if (const auto its = find_sources(spec_, {path}, Part::Train, machine_.list, true);
+    if (const auto its = find_with_periods(of_any_job, path, Part::Train, machine_, true);
         its && !path.empty())
       for (const Source& source : its->files)
         for (const std::string& table : source.period_tables)

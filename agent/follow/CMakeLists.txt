@@ -1,14 +1,15 @@
-# The errors that a prediction service has saved, for the agent.
-add_library(signet_live_error STATIC live_error.cpp)
+# The errors and alarms that a prediction service has saved, for the agent.
+add_library(signet_live_error STATIC alarm_file.cpp live_error.cpp)
 add_library(signet::live_error ALIAS signet_live_error)
-target_link_libraries(signet_live_error PRIVATE signet::platform signet::warnings signet::json)
+target_link_libraries(signet_live_error PUBLIC signet::export signet::wire
+  PRIVATE signet::platform signet::warnings signet::json)
 
 # Predictions as a service.
 add_library(signet_agent_follow STATIC
-  forecast_record.cpp known_file.cpp known_rows.cpp outage_watch.cpp recent_errors.cpp
+  alarm_journal.cpp alarm_record.cpp forecast_record.cpp known_file.cpp known_rows.cpp outage_watch.cpp recent_errors.cpp
   file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp line_splitter.cpp log_files.cpp
   log_reader.cpp model_watch.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
 add_library(signet::agent_follow ALIAS signet_agent_follow)
 target_link_libraries(signet_agent_follow
-  PUBLIC signet::mqtt_link signet::platform signet::predict
-  PRIVATE signet::agent_board signet::export signet::live_error signet::warnings signet::json)
+  PUBLIC signet::mqtt_link signet::platform signet::predict signet::wire
+  PRIVATE signet::agent_board signet::agent_model signet::export signet::live_error signet::warnings signet::json)

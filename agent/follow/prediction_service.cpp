@@ -81,6 +81,7 @@ bool PredictionService::wait_for_model() {
 }
 
 void PredictionService::use(ServedModel model) {
+  alarms_.end();
   model_ = std::move(model);
   spec_ = input_settings(card());
   trained_ = trained_inputs(card());
@@ -89,6 +90,7 @@ void PredictionService::use(ServedModel model) {
   stream_.use(model_->predictor,
               {setup_.options.coverage, model_->threshold, setup_.options.fixed_threshold});
   record_.use(card());
+  alarms_.use(card());
   known_file_ = {};
   recalled_.clear();
   const std::string& data = setup_.options.data;
@@ -181,6 +183,7 @@ void PredictionService::wait(Instant due, int input) {
   if (due > now) publish_recalled();
   report_outage(now);
   record_.save(now);
+  alarms_.save(now, !outage_.empty());
   if (model_ && manager_.listens(now)) manager_.say(now, status_text());
   const Duration time = std::max(now, std::min({due, manager_.due(), now + kWaitMax})) - now;
   std::array<pollfd, 4> sources{{{watch_.descriptor(), POLLIN, 0},
@@ -200,12 +203,14 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   remember(places);
   outage_watch_.add_answer(steady_now());
   const WrittenTime otherwise = local_time(time_ms);
+  std::vector<SamplePlace> as_logged = alarms_.is_active() ? places : std::vector<SamplePlace>();
   for (SamplePlace& place : places)
     if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
   if (format_.file) format_.file = file;
   for (const SamplePlace& place : places) recalled_.erase(place.group);
   note_doubts(features, places);
   const Predictions predictions = predict(std::move(features), places, false);
+  alarms_.add(predictions, std::move(as_logged), otherwise);
   note_last_values(predictions, places);
   note_lacks(predictions, places);
   answers_ += places.size();

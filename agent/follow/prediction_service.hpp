@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "agent/follow/alarm_record.hpp"
 #include "agent/follow/folder_watch.hpp"
 #include "agent/follow/follow.hpp"
 #include "agent/follow/followed_path.hpp"
@@ -51,7 +52,10 @@ class PredictionService {
   /// False after a signal, or if the output has ended. Also reports to the watchdog.
   bool runs();
   /// Saves what a restart needs.
-  void end() { record_.save(kNever); }
+  void end() {
+    record_.save(kNever);
+    alarms_.end();
+  }
   /// Set if the service has ended by itself.
   std::optional<ExitCode> code() const { return code_; }
 
@@ -106,6 +110,8 @@ class PredictionService {
   AnswerStream stream_;
   ForecastRecord record_{setup_.options, stream_.intervals(),
                          [this](const std::string& text) { warn(text); }};
+  AlarmRecord alarms_{setup_.options, setup_.io.files,
+                      [this](const std::string& text) { warn(text); }};
   KnownFile known_file_;
   std::set<std::string> fallen_back_;  // the groups whose last answer was the last value
   std::set<std::string> lacking_;      // those whose last answer lacked known inputs

@@ -6,6 +6,7 @@
 
 #include "agent/config/config_paths.hpp"
 #include "agent/label/label_output.hpp"
+#include "agent/label/mark_files.hpp"
 #include "agent/label/marking.hpp"
 #include "agent/label/period_list.hpp"
 #include "core/base/error.hpp"
@@ -69,10 +70,7 @@ AlarmListing listing_for(const LabelOptions& options, const AgentConfig& config,
 
 NewLine typed_line(const LabelOptions& options) {
   NewLine line{options.period.at(0), options.period.at(1), options.period.at(2)};
-  const std::string group = options.group.value_or("");
-  const std::size_t sign = group.find('=');
-  if (sign != std::string::npos) line.group_column = group.substr(0, sign);
-  line.group = group.substr(sign + 1);  // all of it if there is no sign
+  line.set_group(options.group.value_or(""));
   return line;
 }
 
@@ -99,10 +97,11 @@ ExitCode add_period(const NewLine& typed, std::vector<BoardLog> logs, const Boar
 
 ExitCode run_label(const LabelOptions& options, const std::string& service_folder) {
   using namespace label_detail;
-  const auto config = config_of(options);
+  auto config = config_of(options);
   const std::string state = is_of_service(options) ? service_folder : service_state_folder();
   auto logs = config ? chosen_logs(options, *config, state) : config.error();
   if (!logs) return refuse(ExitCode::Configuration, logs.error());
+  config->further_periods = mark_tables(*config, state);
   const DataFiles files = config->own_files(machine_files());
   if (!options.period.empty())
     return add_period(typed_line(options), *std::move(logs), models_of_board(*config, state),

@@ -14,9 +14,7 @@
 #include "core/data/names.hpp"
 
 namespace signet {
-namespace label_detail {
 
-/// Lets the reading of `log` find `text` in its table.
 DataFiles with_table_text(DataFiles files, LogSettings& log, const std::string& text) {
   for (Source& file : log.sources.files)
     if (std::ranges::count(file.period_tables, log.table) == 0)
@@ -30,14 +28,21 @@ DataFiles with_table_text(DataFiles files, LogSettings& log, const std::string& 
   return files;
 }
 
-/// A line with the same start comes first, because the command then corrects it.
-std::string spelling_of(const NewLine& line, const PeriodTable& table, const BoardLog& log,
-                        const DataSpec& spec) {
-  const Period typed = line.period();
+std::vector<std::string> known_classes(const BoardLog& log, const DataSpec& spec) {
   std::vector<std::string> known{spec.normal_class};
   for (const KnownJob& job : log.jobs)
     if (job.use == PeriodUse::Labels)
       known.insert(known.end(), job.spec.class_names.begin(), job.spec.class_names.end());
+  return known;
+}
+
+namespace label_detail {
+
+/// A line with the same start comes first, because the command then corrects it.
+std::string spelling_of(const NewLine& line, const PeriodTable& table, const BoardLog& log,
+                        const DataSpec& spec) {
+  const Period typed = line.period();
+  std::vector<std::string> known = known_classes(log, spec);
   for (const Period& period : table.periods) {
     if (have_same_start(period, typed) &&
         known_spelling(line.label, {period.label}) == period.label)

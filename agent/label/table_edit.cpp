@@ -93,7 +93,6 @@ void add_line(PeriodTable& table, const NewLine& line) {
     text += cell_text(cells[column], table.separator);
   }
   text += end;
-  table.periods.push_back(line.period());
 }
 
 bool have_same_end(const Period& one, const Period& other) {
@@ -113,6 +112,17 @@ PeriodTable empty_table(const std::string& path) {
           .header_lines = {1}};
 }
 
+std::string table_text(const std::vector<NewLine>& lines) {
+  using namespace table_edit_detail;
+  PeriodTable table = empty_table("");
+  for (const NewLine& line : lines)
+    if (!line.group.empty() &&
+        std::ranges::count(table.columns, lower_case(composed(line.group_column))) == 0)
+      add_group_column(table, line.group_column);
+  for (const NewLine& line : lines) add_line(table, line);
+  return table.text;
+}
+
 bool have_same_start(const Period& one, const Period& other) {
   return one.group == other.group && one.from.has_offset == other.from.has_offset &&
          ms_between(one.from, other.from) == 0;
@@ -124,7 +134,10 @@ Result<TableEdit> edit_table(PeriodTable table, const NewLine& line, const DataS
   const auto is_meant = [&](const Period& period) { return have_same_start(period, typed); };
   const auto first = std::ranges::find_if(table.periods, is_meant);
   TableEdit edit{.text = {}, .index = static_cast<std::size_t>(first - table.periods.begin())};
-  if (first == table.periods.end()) add_line(table, line);
+  if (first == table.periods.end()) {
+    add_line(table, line);
+    table.periods.push_back(typed);
+  }
   for (Period& period : table.periods) {
     if (!is_meant(period) || is_same(period, typed)) continue;
     if (!edit.replaced) edit.replaced = period;

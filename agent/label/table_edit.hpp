@@ -3,8 +3,9 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "agent/label/new_line.hpp"
+#include "core/input/periods/new_line.hpp"
 #include "core/input/periods/period_table.hpp"
 
 namespace signet {
@@ -18,6 +19,9 @@ struct TableEdit {
 
 /// A table that has only its header.
 PeriodTable empty_table(const std::string& path);
+
+/// A new table with a header and these checked lines.
+std::string table_text(const std::vector<NewLine>& lines);
 
 /// True if both begin at the same time, for the same group.
 bool have_same_start(const Period& one, const Period& other);

@@ -91,8 +91,12 @@ Result<std::string> readings_text(const FaultAlarm& alarm, std::span<const Fault
 }
 
 std::string commands_text(const LabelCall& call, const DataSpec& spec, const FaultAlarm& alarm) {
-  const auto confirm = answer_command(call, alarm, spec.series.group_column, alarm.fault);
-  const auto dismiss = answer_command(call, alarm, spec.series.group_column, spec.normal_class);
+  const std::string& column = spec.series.group_column;
+  NewLine line{period_time_text(alarm.from), period_time_text(alarm.to), alarm.fault, column,
+               column.empty() ? "" : group_name(alarm.group)};
+  const auto confirm = answer_command(call, line);
+  line.label = spec.normal_class;
+  const auto dismiss = answer_command(call, line);
   if (!confirm || !dismiss)
     return "no command can answer the first: " + (confirm ? dismiss : confirm).error().message +
            "\n";

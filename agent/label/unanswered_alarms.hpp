@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "agent/label/answer_command.hpp"
 #include "agent/label/period_survey.hpp"
+#include "core/input/periods/answer_command.hpp"
 
 namespace signet {
 

@@ -1,6 +1,6 @@
-# Fetches the models that the coordinator offers, and reports those in use.
-add_library(signet_agent_offers STATIC model_taker.cpp offer_client.cpp offered_model.cpp)
+# Fetches the models that the coordinator offers, reports those in use, sends alarms and takes marks.
+add_library(signet_agent_offers STATIC alarm_sender.cpp mark_taker.cpp model_taker.cpp offer_client.cpp offered_model.cpp)
 add_library(signet::agent_offers ALIAS signet_agent_offers)
 target_link_libraries(signet_agent_offers
   PUBLIC signet::agent_model signet::agent_privacy
-  PRIVATE signet::agent_board signet::board_data signet::live_error signet::warnings)
+  PRIVATE signet::agent_board signet::agent_label signet::board_data signet::live_error signet::warnings)

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "agent/follow/alarm_file.hpp"
 #include "agent/follow/live_error.hpp"
 #include "agent/model/board_labels.hpp"
 #include "agent/model/kept_start.hpp"
@@ -79,6 +80,14 @@ void add_file(const ModelLabels& file, BoardModel& model) {
   add_live_error(file, model);
 }
 
+/// See BoardModel::log.
+std::uint8_t log_number(const AgentConfig& config, const std::string& job) {
+  const auto& logs = config.further_periods;  // It has each path once.
+  if (logs.size() < 2) return 0;
+  return static_cast<std::uint8_t>(
+      1 + std::distance(logs.begin(), logs.find(config.data_path_of(job))));
+}
+
 }  // namespace model_taker_detail
 
 ModelTaker::ModelTaker(const AgentConfig& config, AgentTransport& transport, Waker& waker,
@@ -116,6 +125,8 @@ void ModelTaker::take_offers(Instant now, ModelOffers offers) {
   }
   open_run_ = offers.open_run;
   reported_ = offers.report_digest;
+  alarms_.take_offers(offers);
+  marks_.take_offers(offers);
   client_.set_offers(std::move(offers.offers));
   // The coordinator answers each report of a leaving agent, and no request before the first one.
   if (!left_run_ || are_first) next_report_ = now;
@@ -152,7 +163,7 @@ void ModelTaker::take_part(Instant now, RunId run, const Job& job) {
   if (!files_) return;
   const bool is_new = std::exchange(measured_run_, run) != run;
   if (is_new) measure_in_use(job);
-  if (!is_new && (now < next_alarms_ || !idle())) return;
+  if (!is_new && (now < next_alarms_ || !considers_nothing())) return;
   next_alarms_ = job.rate.horizon == Horizon::Open ? now + config_.model.every : kNever;
   look_for_alarms(job);
 }
@@ -193,22 +204,33 @@ void ModelTaker::measure_in_use(const Job& job) {
 }
 
 Instant ModelTaker::due() const {
-  return coordinator_offers_ ? std::min(client_.due(), next_report_) : kNever;
+  return coordinator_offers_ ? std::min({client_.due(), next_report_, alarms_.due()}) : kNever;
 }
 
 void ModelTaker::turn(Instant now) {
   if (worker_) worker_->complete();
+  if (marks_.turn()) next_report_ = Instant::min();
   if (auto fetched = client_.take_fetched()) {
     prepare_(fetched->offer.run);
     if (left_run_) next_report_ = Instant::min();
     consider(*std::move(fetched), &ModelTaker::decided);
   }
-  if (auto postponed = client_.take_postponed(now); postponed && idle())
+  if (auto postponed = client_.take_postponed(now); postponed && considers_nothing())
     consider(*std::move(postponed), &ModelTaker::reconsidered);
   if (!coordinator_offers_) return;
   if (now >= next_report_) report(now, stage(now));
+  send_alarms(now);
   if (const auto request = client_.next_request(now))
     transport_.send({encode_model_message(*request)});
+}
+
+/// It follows the first report, which finds the jobs to watch.
+void ModelTaker::send_alarms(Instant now) {
+  if (now < alarms_.due()) return;
+  const AlarmSender::News news = alarms_.look(now, wall_clock().utc_ms / 1000);
+  if (news.has_other_states) next_report_ = now;
+  if (news.message && !transport_.send({encode_model_message(*news.message)}))
+    log_debug("no connection: the alarms will be sent over the next one");
 }
 
 void ModelTaker::consider(OfferClient::Fetched fetched, OnResult on_result) {
@@ -285,7 +307,7 @@ void ModelTaker::save_decisions() const {
 /// no file, and no board reports that of a private job.
 std::vector<BoardModel> ModelTaker::models() {
   SIGNET_CHECK(files_, "the offers have named the agent");
-  if (idle()) mend_files(*files_);
+  if (considers_nothing()) mend_files(*files_);
   const std::vector<ModelLabels> files = files_->in_use();
   OfferClient::Decisions jobs = client_.decisions();
   std::erase_if(jobs, [&](const auto& entry) {
@@ -295,6 +317,7 @@ std::vector<BoardModel> ModelTaker::models() {
     if (is_gone) client_.forget(entry.first);
     return is_gone;
   });
+  std::map<std::string, std::string> watched;
   for (const ModelLabels& file : files) {
     const std::string job = file.text("job");
     const auto known = jobs.find(job);
@@ -303,6 +326,7 @@ std::vector<BoardModel> ModelTaker::models() {
       continue;
     BoardModel& model = jobs.try_emplace(job, BoardModel{job}).first->second;
     model_taker_detail::add_file(file, model);
+    if (raises_alarms(file)) watched[job] = file.path;
     if (const std::string format = file.text("data_format");
         format.starts_with("csv") || format == "table")
       model.data_age_days = table_age_days(config_, job);
@@ -315,8 +339,11 @@ std::vector<BoardModel> ModelTaker::models() {
     model.unfit = false;
     model.check = OfferCheck::Usual;
   }
+  alarms_.watch(watched);
   std::vector<BoardModel> models;
   for (auto& [job, model] : jobs) {
+    model.watch = alarms_.state_of(job);
+    if (model.watch != AlarmWatch::None) model.log = model_taker_detail::log_number(config_, job);
     if (config_.privacy.epsilon_max) model.alarms.reset();  // They may be older than the limit.
     if (models.size() < kOfferedJobsMax) models.push_back(std::move(model));
   }
@@ -327,7 +354,7 @@ void ModelTaker::report(Instant now, AgentStage stage) {
   using namespace model_taker_detail;
   const Duration usual = transport_.is_far() ? kFarReportEvery : kReportEvery;
   next_report_ = now + (left_run_ ? kLeavingReportEvery : usual);
-  ModelReport report{AgentStage::Staying, 0, models(), budget_.read()};
+  ModelReport report{AgentStage::Staying, 0, models(), budget_.read(), marks_.report()};
   report.digest = digest(ByteView(encode_model_message(report))) | 1U;
   report.stage = stage;
   if (stage == AgentStage::Staying && report.digest == reported_) return;

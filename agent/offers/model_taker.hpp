@@ -10,6 +10,8 @@
 
 #include "agent/config/config.hpp"
 #include "agent/data/file_stamps.hpp"
+#include "agent/offers/alarm_sender.hpp"
+#include "agent/offers/mark_taker.hpp"
 #include "agent/offers/offer_client.hpp"
 #include "agent/offers/offered_model.hpp"
 #include "agent/privacy/budget_report.hpp"
@@ -20,7 +22,7 @@ namespace signet {
 
 /// Connects OfferClient to the agent's event loop: sends its requests, has fetched models
 /// considered on a thread of their own, saves the decisions, and reports the models in use and the
-/// privacy budget.
+/// privacy budget. It also connects AlarmSender and MarkTaker.
 class ModelTaker {
  public:
   /// The references must outlive the object.
@@ -39,6 +41,8 @@ class ModelTaker {
   void connected() {
     coordinator_offers_ = false;
     client_.ask_again();
+    alarms_.connected();
+    marks_.connected();
   }
   /// Call it in each turn of the loop, and at due().
   void turn(Instant now);
@@ -46,6 +50,9 @@ class ModelTaker {
 
   /// True while an offer is being fetched or considered.
   bool has_open_offer(Instant now) const;
+  /// See MarkTaker::prepare() and is_settling().
+  void prepare_marks(const Job& job) { marks_.prepare(job); }
+  bool settles_marks() const { return marks_.is_settling(); }
   /// The board has voted in `run`. Looks at the model in use with the data of that run, whose own
   /// model may be withheld. Only the first call for a run counts, unless the run has no planned
   /// end.
@@ -60,10 +67,12 @@ class ModelTaker {
   void stay(Instant now);
   /// Sends the last report, and interrupts an adaptation.
   void close(Instant now);
-  /// False while a model is being considered.
-  bool idle() const { return !worker_ || worker_->idle(); }
+  /// False while a model is being considered, or marks are being checked.
+  bool idle() const { return considers_nothing() && marks_.idle(); }
 
  private:
+  bool considers_nothing() const { return !worker_ || worker_->idle(); }
+  void send_alarms(Instant now);
   void take_offers(Instant now, ModelOffers offers);
   void measure_in_use(const Job& job);
   void use_name(const std::string& name);
@@ -89,6 +98,8 @@ class ModelTaker {
   std::string name_;
   std::optional<BoardModels> files_;  // none until the coordinator has named the agent
   OfferClient client_;
+  AlarmSender alarms_;
+  MarkTaker marks_{config_, waker_};
   bool coordinator_offers_ = false, has_mended_ = false;
   std::map<std::string, FileStamp> sound_files_;  // by path
   RunId open_run_, measured_run_;

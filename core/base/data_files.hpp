@@ -44,6 +44,8 @@ struct DataFiles {
   std::shared_ptr<ReadingAids> aids = {};
   /// The offset of the machine's time zone from UTC at a moment. Empty: the zone is unknown.
   std::function<std::int32_t(std::int64_t utc_ms)> zone_offset_ms = {};
+  /// By the path of a log: a further table of periods that is not beside it, and need not exist.
+  std::map<std::string, std::string> further_periods = {};
 };
 
 }  // namespace signet

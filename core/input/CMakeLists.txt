@@ -12,7 +12,7 @@ add_library(signet_input STATIC
   features/known_columns.cpp features/logarithms.cpp features/recordings.cpp features/resample.cpp
   features/periods.cpp features/time_order.cpp
   periods/log_periods.cpp periods/period.cpp periods/period_files.cpp periods/period_table.cpp
-  periods/period_times.cpp periods/unused_marks.cpp
+  periods/answer_command.cpp periods/log_times.cpp periods/new_line.cpp periods/period_times.cpp periods/unused_marks.cpp
   resampling/interval_means.cpp resampling/log_pace.cpp
   resampling/log_silences.cpp resampling/sensor_rhythm.cpp
   features/step.cpp features/time_features.cpp features/windows.cpp

@@ -164,13 +164,13 @@ bool RotatedLogs::remove_versions(Sources& sources, const Error& error) {
 
 Result<Sources> find_log(const DataSpec& spec, const std::string& path, Part part,
                          const DataFiles& files) {
-  auto named = find_sources(spec, {path}, part, files.list);
+  auto named = find_with_periods(spec, path, part, files, false);
   if (!named || !format_named(spec.format).has_columns() ||
       spec.table.label_from != LabelSource::Column)
     return named;
   const bool is_one_file = part != Part::Train && named->files.front().path == path;
   if (is_one_file && !spec.series.windows()) return named;
-  auto all = find_sources(spec, {path}, part, files.list, true);
+  auto all = find_with_periods(spec, path, part, files, true);
   if (!all) return all;
   std::set<std::string> asked;
   for (const Source& file : named->files) asked.insert(file.path);

@@ -63,7 +63,7 @@ Result<Sources> find_log(const DataSpec& spec, const std::string& path, Part par
 template <typename Reader>
 auto read_part(const DataSpec& spec, const std::string& path, Part part, const DataFiles& files,
                const Reader& reader) -> decltype(reader(Sources())) {
-  auto sources = part == Part::Train ? find_sources(spec, {path}, part, files.list, true)
+  auto sources = part == Part::Train ? find_with_periods(spec, path, part, files, true)
                                      : find_log(spec, path, part, files);
   if (!sources) return sources.error();
   if (part != Part::Train) return reader(*sources);

@@ -358,6 +358,21 @@ Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string
   return found;
 }
 
+Result<Sources> find_with_periods(const DataSpec& spec, const std::string& path, Part part,
+                                  const DataFiles& files, bool rotated) {
+  auto found = find_sources(spec, {path}, part, files.list, rotated);
+  const auto further = files.further_periods.find(path);
+  if (!found || further == files.further_periods.end() || has_independent_rows(spec) ||
+      !format_named(spec.format).has_columns())
+    return found;
+  const std::string& table = further->second;
+  const std::string folder = folder_part(table);
+  const auto names = files.list(folder.empty() ? "." : folder);
+  if (!names || !std::ranges::binary_search(*names, name_part(table))) return found;
+  for (Source& file : found->files) file.period_tables.push_back(table);
+  return found;
+}
+
 bool stands_for_files(const std::string& path, const ListFolder& list) {
   const auto found = find_sources(std::string(text_format().name), {path}, Part::Train, list, true);
   // As with exists(), reading then reports the closed folder.

@@ -62,6 +62,11 @@ Result<Sources> find_sources(const std::string& format, const std::vector<std::s
 Result<Sources> find_sources(const DataSpec& spec, const std::vector<std::string>& paths, Part part,
                              const ListFolder& list, bool rotated = false);
 
+/// The same for one path, with its DataFiles::further_periods. Private jobs do not get that table,
+/// because the coordinator chooses its lines.
+Result<Sources> find_with_periods(const DataSpec& spec, const std::string& path, Part part,
+                                  const DataFiles& files, bool rotated);
+
 /// True if `path`, which does not exist, stands for tables: as a pattern, or by rotated versions.
 /// Also true if a closed folder may hide them.
 bool stands_for_files(const std::string& path, const ListFolder& list);

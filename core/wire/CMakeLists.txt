@@ -1,4 +1,5 @@
-add_library(signet_wire STATIC agent_set.cpp codec.cpp enrolment.cpp messages.cpp model_codec.cpp tensors_codec.cpp)
+add_library(signet_wire STATIC agent_set.cpp alarm_codec.cpp alarm_messages.cpp codec.cpp enrolment.cpp messages.cpp
+  model_codec.cpp tensors_codec.cpp)
 add_library(signet::wire ALIAS signet_wire)
 target_link_libraries(signet_wire PUBLIC signet::signs signet::data
                       PRIVATE signet::schemas signet::warnings)

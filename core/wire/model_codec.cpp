@@ -4,6 +4,7 @@
 #include "core/base/from_text.hpp"
 #include "core/base/name.hpp"
 #include "core/base/text.hpp"
+#include "core/wire/alarm_codec.hpp"
 #include "core/wire/aligned_header.hpp"
 #include "core/wire/codec.hpp"
 #include "core/wire/model_messages.hpp"
@@ -32,10 +33,19 @@ Body body_of(Builder& b, const ModelOffers& m) {
   std::vector<flatbuffers::Offset<flatbuffers::String>> retired;
   retired.reserve(m.retired_jobs.size());
   for (const std::string& job : m.retired_jobs) retired.push_back(b.CreateString(job));
+  const auto name = b.CreateString(m.name);
+  const auto offer_list = b.CreateVector(offers);
+  const auto retired_list = retired.empty() ? 0 : b.CreateVector(retired);
+  const auto saved_alarms = alarm_codec::store(b, m.saved_alarms);
+  const auto marks = alarm_codec::store(b, m.marks);
   return {fb::ModelsBody::ModelOffers,
-          fb::CreateModelOffersDirect(b, m.name.c_str(), m.open_run.value, m.report_digest, &offers,
-                                      retired.empty() ? nullptr : &retired)
+          fb::CreateModelOffers(b, name, m.open_run.value, m.report_digest, offer_list,
+                                retired_list, m.takes_alarms, saved_alarms, m.marks_after, marks)
               .Union()};
+}
+
+Body body_of(Builder& b, const BoardAlarms& m) {
+  return {fb::ModelsBody::BoardAlarms, alarm_codec::store(b, m).Union()};
 }
 
 Body body_of(Builder& b, const ModelRequest& m) {
@@ -93,6 +103,8 @@ flatbuffers::Offset<fb::BoardModel> stored(Builder& b, const BoardModel& m) {
   t.add_alarms(alarms);
   t.add_check(static_cast<std::uint8_t>(m.check));
   t.add_uncompared(m.uncompared);
+  t.add_watch(static_cast<std::uint8_t>(m.watch));
+  t.add_log(m.log);
   return t.Finish();
 }
 
@@ -100,10 +112,11 @@ Body body_of(Builder& b, const ModelReport& m) {
   std::vector<flatbuffers::Offset<fb::BoardModel>> models;
   models.reserve(m.models.size());
   for (const BoardModel& one : m.models) models.push_back(stored(b, one));
+  const auto marks = alarm_codec::store(b, m.marks);
   return {fb::ModelsBody::ModelReport,
           fb::CreateModelReportDirect(b, static_cast<std::uint8_t>(m.stage), m.digest, &models,
                                       stored(m.budget.limit), stored(m.budget.spent),
-                                      stored(m.budget.left))
+                                      stored(m.budget.left), marks)
               .Union()};
 }
 
@@ -168,11 +181,20 @@ BoardModel model_of(const fb::BoardModel& t) {
           .loses_to_trivial = t.loses_to_trivial(),
           .alarms = alarms_of(t.alarms()),
           .check = check_of(t.check()),
-          .uncompared = t.uncompared()};
+          .uncompared = t.uncompared(),
+          .watch = alarm_codec::watch_of(t.watch()),
+          .log = t.log()};
 }
 
 Result<ModelMessage> read(const fb::ModelOffers& t) {
   ModelOffers m{line_of(t.name()), {t.open_run()}, t.report_digest()};
+  auto saved_alarms = alarm_codec::read(t.saved_alarms());
+  auto marks = saved_alarms ? alarm_codec::read(t.marks()) : saved_alarms.error();
+  if (!marks) return marks.error();
+  m.takes_alarms = t.takes_alarms();
+  m.saved_alarms = *std::move(saved_alarms);
+  m.marks_after = t.marks_after();
+  m.marks = *std::move(marks);
   if (const auto* retired = t.retired_jobs()) {
     if (retired->size() > kOfferedJobsMax) return invalid("too many retired jobs");
     for (const flatbuffers::String* job : *retired) m.retired_jobs.push_back(line_of(job));
@@ -204,6 +226,9 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
   if (t.stage() > static_cast<std::uint8_t>(AgentStage::Gone)) return invalid("unknown stage");
   ModelReport m{static_cast<AgentStage>(t.stage()), t.digest()};
   m.budget = {finite(t.epsilon_max()), finite(t.epsilon_total()), finite(t.epsilon_left())};
+  auto marks = alarm_codec::read(t.marks());
+  if (!marks) return marks.error();
+  m.marks = *std::move(marks);
   if (t.models() == nullptr) return ModelMessage{m};
   if (t.models()->size() > kOfferedJobsMax) return invalid("too many models");
   for (const fb::BoardModel* one : *t.models()) {
@@ -213,6 +238,12 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
     m.models.push_back(model_of(*one));
   }
   return ModelMessage{std::move(m)};
+}
+
+Result<ModelMessage> read(const fb::BoardAlarms& t) {
+  auto alarms = alarm_codec::read(t);
+  if (!alarms) return alarms.error();
+  return ModelMessage{*std::move(alarms)};
 }
 
 }  // namespace model_codec_detail
@@ -245,6 +276,7 @@ Result<ModelMessage> decode_model_message(ByteView frame) {
     return ModelMessage{ModelRequest{t->offer(), t->offset(), t->bytes_max()}};
   if (const auto* t = root->body_as_ModelChunk()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_ModelReport()) return model_codec_detail::read(*t);
+  if (const auto* t = root->body_as_BoardAlarms()) return model_codec_detail::read(*t);
   return invalid("unknown kind");
 }
 

@@ -4,9 +4,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -15,6 +17,7 @@
 #include "core/base/ids.hpp"
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
+#include "core/wire/alarm_messages.hpp"
 
 namespace signet {
 
@@ -50,12 +53,19 @@ struct ModelOffer {
   bool operator==(const ModelOffer&) const = default;
 };
 
+/// AlarmsOfJob::until by the name of the job.
+using SavedAlarmNumbers = std::map<std::string, std::uint64_t>;
+
 struct ModelOffers {
   std::string name;     ///< of the agent
   RunId open_run = {};  ///< its model may still be offered
   std::uint64_t report_digest = 0;
   std::vector<ModelOffer> offers = {};         ///< the oldest first
   std::vector<std::string> retired_jobs = {};  ///< at most kOfferedJobsMax
+  bool takes_alarms = false;
+  SavedAlarmNumbers saved_alarms = {};
+  std::uint64_t marks_after = 0;  ///< MarkReport::until, as far as the coordinator knows
+  std::vector<Mark> marks = {};   ///< all later ones, the oldest first
 
   bool operator==(const ModelOffers&) const = default;
 };
@@ -146,6 +156,9 @@ struct BoardModel {
   std::optional<AlarmReport> alarms = {};
   OfferCheck check = OfferCheck::Usual;  ///< of the last offer
   bool uncompared = false;               ///< no comparison of two models has led to `outcome`
+  AlarmWatch watch = AlarmWatch::None;
+  /// With a `watch`: jobs that share a log have the same number. 0 if the board has only one log.
+  std::uint8_t log = 0;
 
   bool operator==(const BoardModel&) const = default;
 };
@@ -161,14 +174,15 @@ enum class AgentStage : std::uint8_t {
 
 struct ModelReport {
   AgentStage stage = AgentStage::Staying;
-  std::uint64_t digest = 0;  ///< of `models` and `budget`, never 0
+  std::uint64_t digest = 0;  ///< of the fields below, never 0
   std::vector<BoardModel> models = {};
   BoardBudget budget = {};
+  MarkReport marks = {};
 
   bool operator==(const ModelReport&) const = default;
 };
 
-using ModelMessage = std::variant<ModelOffers, ModelRequest, ModelChunk, ModelReport>;
+using ModelMessage = std::variant<ModelOffers, ModelRequest, ModelChunk, ModelReport, BoardAlarms>;
 
 /// The run that model files and answers state as 16 hexadecimal digits; 0 for other texts.
 RunId parse_run_id(std::string_view text);
@@ -182,5 +196,14 @@ bool is_model_frame(ByteView frame);
 /// Decodes untrusted bytes. Names of jobs are valid, other texts are short lines without control
 /// characters, and numbers are finite. Fails with Malformed.
 Result<ModelMessage> decode_model_message(ByteView frame);
+
+/// The same for a saved frame, which must be of this kind.
+template <typename Kind>
+Result<Kind> decode_saved(ByteView frame) {
+  auto message = decode_model_message(frame);
+  if (!message) return message.error();
+  if (auto* wanted = std::get_if<Kind>(&*message)) return std::move(*wanted);
+  return Error{ErrorKind::Malformed, "message about models: it is of another kind"};
+}
 
 }  // namespace signet

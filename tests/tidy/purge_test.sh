@@ -27,7 +27,7 @@ users_files() {
   ln -s start.safetensors linked.signet
 }
 agent_files() {
-  files 0123456789abcdef.{backbone,features} live/model.windows.{error,intervals}
+  files 0123456789abcdef.{backbone,features} live/model.windows.{error,intervals,alarms,lock} model.{marks,periods,windows.periods}
   files 0123456789abcdef.records
   files agent.address model.windows.{start,frozen}
   files agent.name data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0
@@ -45,7 +45,7 @@ agent_settings() {
   done
 }
 coordinator_files() {
-  files 0123456789abcdef.features
+  files 0123456789abcdef.features alarms/{east,.west}.01234567.alarms{,.damaged}
   files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,-votes,.control} "windows.$date.signet" "small.$date.signet" \
     signet.fleet{,-wal,.key,.page-key,.key.new-12-0} windows.onnx
   models windows windows.best "windows.$date" "windows.$date.best" windows.diverged

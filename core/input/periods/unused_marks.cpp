@@ -18,7 +18,7 @@ std::vector<std::string> unused_marks(const DataSpec& spec, const std::string& p
   if (!takes_labels_from_periods(spec) || !spec.gathers_classes ||
       std::ranges::any_of(sizes.classes, is_fault))
     return {};
-  const auto sources = find_sources(spec, {path}, Part::Train, files.list, true);
+  const auto sources = find_with_periods(spec, path, Part::Train, files, true);
   if (!sources) return {};  // The next reading of the log reports this.
   PeriodFiles names(path, files.list);
   for (const Source& file : sources->files) names.tables_of(file.path);

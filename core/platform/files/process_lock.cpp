@@ -53,6 +53,13 @@ Result<ProcessLock> ProcessLock::take(const std::string& path) {
   return Error{ErrorKind::Mismatch, path + " is in use by process " + std::to_string(holder)};
 }
 
+bool ProcessLock::is_taken(const std::string& path) {
+  using namespace process_lock_detail;
+  const ProcessLock file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  struct flock any = lock_range(F_WRLCK, 1, 0);
+  return file.fd_ >= 0 && ::fcntl(file.fd_, kGetLock, &any) == 0 && any.l_type != F_UNLCK;
+}
+
 ProcessLock::ProcessLock(ProcessLock&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
 
 ProcessLock& ProcessLock::operator=(ProcessLock&& other) noexcept {

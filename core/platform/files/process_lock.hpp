@@ -13,6 +13,8 @@ class ProcessLock {
   /// Fails with Mismatch, naming the holder, if another process keeps the lock for a second; with
   /// other kinds if the file cannot be opened, or its file system has no locks.
   static Result<ProcessLock> take(const std::string& path);
+  /// True if a lock is held on the file. It does not wait, and disturbs nobody who takes one.
+  static bool is_taken(const std::string& path);
   ProcessLock(ProcessLock&& other) noexcept;
   ProcessLock& operator=(ProcessLock&& other) noexcept;
   ~ProcessLock();

@@ -59,6 +59,7 @@ void AlarmList::extend(const SamplePlace& place, double score, const AlarmState&
   if (time.latest_utc_ms(0) > alarm.to.latest_utc_ms(0)) alarm.to = time;
   alarm.score = std::max(alarm.score, score);
   alarm.causes = state.causes;
+  ++alarm.rows;
 }
 
 void AlarmList::close(const std::string& group, std::vector<AnomalyAlarm>& ended) {

@@ -19,6 +19,7 @@ struct AnomalyAlarm {
   double score = 0;  ///< the highest one
   std::vector<std::string> causes = {};
   std::string group = {};
+  std::uint64_t rows = 0;  ///< that are anomalies
 };
 
 /// For a row of an alarm. Fails with Mismatch if its date is ambiguous, or if it has none and no

@@ -1,4 +1,4 @@
-#include "agent/label/new_line.hpp"
+#include "core/input/periods/new_line.hpp"
 
 #include <algorithm>
 
@@ -39,6 +39,12 @@ DateOrder order_of_line(const NewLine& line, DateOrder of_log) {
 }
 
 }  // namespace
+
+void NewLine::set_group(const std::string& typed) {
+  const std::size_t sign = typed.find('=');
+  if (sign != std::string::npos) group_column = typed.substr(0, sign);
+  group = typed.substr(sign + 1);  // all of it if there is no sign
+}
 
 Period NewLine::period() const {
   Period period = *parse_period(from, to, DateOrder::Unknown);

@@ -12,6 +12,8 @@ struct NewLine {
   std::string from, to, label;
   std::string group_column = {}, group = {};  ///< both "" if it is for all groups
 
+  /// Takes the argument of --group: VALUE or COLUMN=VALUE.
+  void set_group(const std::string& typed);
   /// Without a place; only after checked_line().
   Period period() const;
 };

@@ -1,9 +1,8 @@
-#include "agent/label/answer_command.hpp"
+#include "core/input/periods/answer_command.hpp"
 
 #include "core/base/error.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
-#include "core/input/periods/period.hpp"
 
 namespace signet {
 namespace answer_command_detail {
@@ -17,20 +16,18 @@ std::string class_argument(const std::string& label) {
 /// What stands before the first "=" is taken for the column.
 std::string group_argument(const std::string& group, const std::string& column) {
   const bool needs_column = group.contains('=');
-  return (needs_column ? column + "=" : "") + group_name(group);
+  return (needs_column ? column + "=" : "") + group;
 }
 
 }  // namespace answer_command_detail
 
-Result<std::string> answer_command(const LabelCall& call, const FaultAlarm& alarm,
-                                   const std::string& group_column, const std::string& label) {
+Result<std::string> answer_command(const LabelCall& call, const NewLine& line) {
   using namespace answer_command_detail;
   std::string words;
-  for (const std::string& word :
-       {period_time_text(alarm.from), period_time_text(alarm.to), class_argument(label)})
+  for (const std::string& word : {line.from, line.to, class_argument(line.label)})
     words += " " + shell_word(word);
-  if (!group_column.empty())
-    words += " --group " + shell_word(group_argument(alarm.group, group_column));
+  if (!line.group.empty())
+    words += " --group " + shell_word(group_argument(line.group, line.group_column));
   if (printable(words, words.size()) == words) return call.program + words + call.options;
   return make_error(ErrorKind::Malformed, "its class has control characters",
                     "write its period into the table with an editor");

@@ -1,0 +1,253 @@
+#include "agent/label/mark_checks.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "agent/label/mark_files.hpp"
+#include "agent/label/marking.hpp"
+#include "agent/label/period_survey.hpp"
+#include "agent/label/table_edit.hpp"
+#include "agent/model/board_labels.hpp"
+#include "core/data/names.hpp"
+#include "core/input/periods/log_times.hpp"
+#include "core/platform/files/data_files.hpp"
+#include "core/platform/log.hpp"
+
+namespace signet {
+namespace mark_checks_detail {
+
+bool is_open(const Mark& mark) {
+  return mark.outcome == MarkOutcome::Waiting || mark.outcome == MarkOutcome::Postponed;
+}
+
+bool is_in_force(const Mark& mark) {
+  return mark.outcome == MarkOutcome::Taken && !mark.is_withdrawn;
+}
+
+Period period_of(const Mark& mark) {
+  return {.place = {},
+          .from = written_time(mark.from),
+          .to = mark.to ? std::optional(written_time(*mark.to)) : std::nullopt,
+          .label = mark.label,
+          .group = mark.group};
+}
+
+bool contradict(const Period& one, const Period& other) {
+  return (one.contains(other.from) || other.contains(one.from)) && one.label != other.label &&
+         (one.applies_to(other.group) || other.applies_to(one.group));
+}
+
+/// The marks of one log.
+class LogMarks {
+ public:
+  /// The references must outlive the object.
+  LogMarks(const BoardLog& log, const DataFiles& files, std::vector<Mark*> marks)
+      : log_(log), files_(files), marks_(std::move(marks)) {}
+
+  void settle() {
+    const auto settings = settings_of(log_, "", files_);
+    if (!settings) return postpone(settings.error());
+    read_own_periods(*settings);
+    for (Mark* mark : marks_)
+      if (is_in_force(*mark) && contradicts_others(*mark)) mark->outcome = MarkOutcome::Overlap;
+    for (const Mark* mark : marks_)
+      if (is_in_force(*mark)) periods_.push_back(period_of(*mark));
+    std::map<std::string, std::vector<Mark*>> by_column;
+    for (Mark* mark : marks_)
+      if (is_open(*mark) && admits(*mark, settings->spec))
+        by_column[mark->group_column].push_back(mark);
+    for (auto& [column, marks] : by_column) {
+      const auto own = column.empty() ? settings : settings_of(log_, column, files_);
+      if (!own) postpone(own.error());
+      while (own && !marks.empty() && count_rows(*own, marks))
+        std::erase_if(marks, [](const Mark* mark) { return !is_open(*mark); });
+    }
+  }
+
+ private:
+  void postpone(const Error& error) const {
+    if (std::ranges::any_of(marks_, [](const Mark* mark) { return is_open(*mark); }))
+      log_warning("the coordinator's marks cannot be checked yet: {}", error.message);
+  }
+
+  void read_own_periods(const LogSettings& settings) {
+    const LogPeriods own(settings.spec, settings.sources.files, files_, LogPeriods::Use::Labels);
+    for (const auto& [path, table] : own.tables())
+      periods_.insert(periods_.end(), table.periods.begin(), table.periods.end());
+  }
+
+  bool contradicts_others(const Mark& mark) const {
+    const Period period = period_of(mark);
+    return std::ranges::any_of(periods_,
+                               [&](const Period& other) { return contradict(period, other); });
+  }
+
+  /// The coordinator does not know what a job calls its normal class.
+  std::string spelling_of(const std::string& label, const DataSpec& spec) const {
+    std::vector<std::string> known = known_classes(log_, spec);
+    for (const Period& period : periods_) known.push_back(period.label);
+    const std::string spelled = known_spelling(label, known);
+    const bool is_known = std::ranges::count(known, spelled) > 0;
+    return !is_known && lower_case(label) == "normal" ? spec.normal_class : spelled;
+  }
+
+  /// Completes the mark. A job without its column would apply it to all groups.
+  bool has_column_of_groups(Mark& mark, const DataSpec& spec) const {
+    if (mark.group_column.empty()) mark.group_column = spec.series.group_column;
+    const auto has_column = [&](const KnownJob& job) {
+      return lower_case(job.spec.series.group_column) == lower_case(mark.group_column);
+    };
+    return !mark.group_column.empty() &&
+           (log_.jobs.empty() || std::ranges::any_of(log_.jobs, has_column));
+  }
+
+  /// The checks that need no rows.
+  bool admits(Mark& mark, const DataSpec& spec) {
+    if (!mark.group.empty() && !has_column_of_groups(mark, spec)) {
+      if (!log_.jobs.empty()) mark.outcome = MarkOutcome::NoGroups;
+      return false;
+    }
+    mark.label = spelling_of(mark.label, spec);
+    if (contradicts_others(mark)) {
+      mark.outcome = MarkOutcome::Overlap;
+      return false;
+    }
+    periods_.push_back(period_of(mark));
+    return true;
+  }
+
+  /// Reads the log with these marks. Returns false if it has decided none of them.
+  bool count_rows(LogSettings settings, std::span<Mark* const> marks) const {
+    std::vector<NewLine> lines;
+    for (const Mark* mark : marks) lines.push_back(line_of(*mark));
+    settings.table = "the coordinator's marks";
+    const DataFiles files = with_table_text(files_, settings, table_text(lines));
+    const auto survey = survey_periods(settings, files);
+    if (!survey) return refuse_for(survey.error(), settings.table, marks);
+    const auto& newest = survey->periods->newest();
+    const auto table = survey->periods->tables().find(settings.table);
+    if (!newest || table == survey->periods->tables().end()) return false;
+    for (std::size_t i = 0; i < std::min(marks.size(), table->second.periods.size()); ++i) {
+      const Period& period = table->second.periods[i];
+      const MarkOutcome refusal =
+          period.shares_clock(*newest) ? MarkOutcome::NoRows : MarkOutcome::OtherClock;
+      marks[i]->outcome = survey->periods->rows_of(period) > 0 ? MarkOutcome::Taken : refusal;
+    }
+    return !table->second.periods.empty();
+  }
+
+  /// Returns false if the error is not the fault of a mark.
+  bool refuse_for(const Error& error, const std::string& table,
+                  std::span<Mark* const> marks) const {
+    constexpr std::uint64_t kFirstLine = 2;
+    if (error.cause == Cause::PeriodsWithoutTimes && !log_.jobs.empty()) {
+      for (Mark* mark : marks) mark->outcome = MarkOutcome::NoRows;
+      return true;
+    }
+    const std::uint64_t line = error.place.file == table ? error.place.line : 0;
+    if (line < kFirstLine || line - kFirstLine >= marks.size()) {
+      postpone(error);
+      return false;
+    }
+    Mark& wrong = *marks[static_cast<std::size_t>(line - kFirstLine)];
+    wrong.outcome = MarkOutcome::Overlap;
+    if (error.cause != Cause::PeriodsOnOtherClock) return true;
+    for (Mark* mark : marks)
+      if (mark->from.offset_min.has_value() == wrong.from.offset_min.has_value())
+        mark->outcome = MarkOutcome::OtherClock;
+    return true;
+  }
+
+  const BoardLog& log_;
+  const DataFiles& files_;
+  std::vector<Mark*> marks_;
+  std::vector<Period> periods_;  // of the owner's tables, and of the marks that have passed
+};
+
+/// Decides to which log a new mark belongs, and what it replaces.
+class MarkPlacer {
+ public:
+  /// The references must outlive the object.
+  MarkPlacer(const AgentConfig& config, const BoardModels& models,
+             const std::vector<BoardLog>& logs, const DataFiles& files)
+      : config_(config), models_(models), logs_(logs), files_(files) {}
+
+  void add(Mark mark, std::vector<Mark>& marks) const {
+    std::erase_if(marks, [&](const Mark& earlier) { return mark.replaces(earlier); });
+    mark.log.clear();
+    mark.outcome = place(mark);
+    if (is_open(mark) || mark.is_withdrawn)
+      for (Mark& earlier : marks)
+        if (mark.starts_with(earlier) && mark.log == earlier.log && !earlier.is_withdrawn &&
+            (is_open(earlier) || is_in_force(earlier)))
+          earlier.outcome = MarkOutcome::Replaced;
+    if (marks.size() >= kBoardMarksMax) {
+      const auto spent = std::ranges::find_if_not(marks, is_in_force);
+      if (spent != marks.end()) marks.erase(spent);
+    }
+    if (marks.size() >= kBoardMarksMax && is_open(mark)) mark.outcome = MarkOutcome::Full;
+    marks.push_back(std::move(mark));
+  }
+
+ private:
+  /// Whether a period has rows says something about the data, which a private job must not.
+  bool is_private(const BoardLog& log) const {
+    return !log.jobs.empty() && std::ranges::all_of(log.jobs, [this](const KnownJob& job) {
+      const auto model = models_.current(job.name);
+      return model && is_of_private_job(*model);
+    });
+  }
+
+  MarkOutcome place(Mark& mark) const {
+    if (config_.privacy.epsilon_max) return MarkOutcome::Private;
+    std::vector<BoardLog> logs = logs_;
+    if (!mark.job.empty())
+      std::erase_if(
+          logs, [&](const BoardLog& log) { return log.path != config_.data_path_of(mark.job); });
+    const auto log = only_log(std::move(logs), files_);
+    if (log) mark.log = name_of_log(config_, log->path);
+    if (mark.is_withdrawn) return MarkOutcome::Taken;
+    if (!log) return MarkOutcome::UnknownLog;
+    return is_private(*log) ? MarkOutcome::Private : MarkOutcome::Postponed;
+  }
+
+  const AgentConfig& config_;
+  const BoardModels& models_;
+  const std::vector<BoardLog>& logs_;
+  const DataFiles& files_;
+};
+
+void add_job(const Job& job, BoardLog& log) {
+  if (std::ranges::count(log.jobs, job.name, &KnownJob::name) > 0) return;
+  const PeriodUse use =
+      takes_labels_from_periods(job.data) ? PeriodUse::Labels : PeriodUse::LeavesOut;
+  log.jobs.push_back({job.name, use, job.data});
+  std::ranges::stable_sort(log.jobs, {}, &KnownJob::use);
+}
+
+}  // namespace mark_checks_detail
+
+void settle_marks(std::vector<Mark>& marks, std::span<const Mark> received,
+                  const AgentConfig& config, const std::string& state_folder,
+                  const std::optional<Job>& job) {
+  using namespace mark_checks_detail;
+  DataFiles files = config.own_files(plain_files());
+  files.further_periods.clear();
+  std::vector<BoardLog> logs = board_logs(config, state_folder);
+  for (BoardLog& log : logs)
+    if (job && log.path == config.data_path_of(job->name)) add_job(*job, log);
+  const BoardModels models = models_of_board(config, state_folder);
+  const MarkPlacer placer(config, models, logs, files);
+  for (const Mark& mark : received) placer.add(mark, marks);
+  if (config.privacy.epsilon_max) return;
+  for (const BoardLog& log : logs) {
+    std::vector<Mark*> own;
+    for (Mark& mark : marks)
+      if (log_of(config, mark) == log.path && (is_open(mark) || is_in_force(mark)))
+        own.push_back(&mark);
+    if (!own.empty()) LogMarks(log, files, std::move(own)).settle();
+  }
+}
+
+}  // namespace signet

@@ -1,0 +1,270 @@
+#include "core/wire/alarm_codec.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <limits>
+#include <map>
+#include <string_view>
+#include <utility>
+
+#include "core/base/name.hpp"
+#include "core/base/text.hpp"
+
+namespace signet::alarm_codec {
+namespace {
+
+constexpr std::int16_t kNoOffset = std::numeric_limits<std::int16_t>::min();
+constexpr std::uint16_t kOpen = 1, kAnswered = 2, kSummary = 4, kUnmarkable = 8;
+/// A group, a class and the columns.
+constexpr std::size_t kNamesPerAlarm = 2 + kAlarmColumnsMax;
+
+Error wrong(const std::string& what) {
+  return {ErrorKind::Malformed, "message about alarms: " + what};
+}
+
+/// The names of a job's alarms. Their numbers begin at 1, and 0 stands for none.
+class Names {
+ public:
+  std::uint16_t number_of(const std::string& name) {
+    if (name.empty()) return 0;
+    const auto [entry, is_new] =
+        numbers_.try_emplace(name, static_cast<std::uint16_t>(list_.size() + 1));
+    if (is_new) list_.push_back(name);
+    return entry->second;
+  }
+  const std::vector<std::string>& list() const { return list_; }
+
+ private:
+  std::map<std::string_view, std::uint16_t> numbers_;
+  std::vector<std::string> list_;
+};
+
+fb::Alarm packed(const BoardAlarm& alarm, Names& names) {
+  const std::uint16_t group = names.number_of(alarm.group), fault = names.number_of(alarm.fault);
+  std::array<std::uint16_t, kAlarmColumnsMax> columns{};
+  for (std::size_t i = 0; i < std::min(columns.size(), alarm.columns.size()); ++i)
+    columns.at(i) = names.number_of(alarm.columns[i]);
+  const auto flags = static_cast<std::uint16_t>(
+      (alarm.is_open ? kOpen : 0) | (alarm.is_answered ? kAnswered : 0) |
+      (alarm.is_summary ? kSummary : 0) | (alarm.is_unmarkable ? kUnmarkable : 0));
+  return {alarm.id,
+          alarm.number,
+          alarm.from.clock_ms,
+          alarm.to.clock_ms,
+          alarm.rows,
+          alarm.seen_s,
+          alarm.from.offset_min.value_or(kNoOffset),
+          alarm.to.offset_min.value_or(kNoOffset),
+          group,
+          fault,
+          columns[0],
+          columns[1],
+          columns[2],
+          flags};
+}
+
+flatbuffers::Offset<flatbuffers::String> unless_empty(Builder& b, const std::string& text) {
+  return text.empty() ? flatbuffers::Offset<flatbuffers::String>() : b.CreateSharedString(text);
+}
+
+flatbuffers::Offset<fb::Mark> store_mark(Builder& b, const Mark& mark) {
+  const auto job = unless_empty(b, mark.job), label = unless_empty(b, mark.label);
+  const auto group = unless_empty(b, mark.group), column = unless_empty(b, mark.group_column);
+  const auto log = unless_empty(b, mark.log);
+  fb::MarkBuilder t(b);
+  t.add_number(mark.number);
+  t.add_from_ms(mark.from.clock_ms);
+  if (mark.to) t.add_to_ms(mark.to->clock_ms);
+  t.add_job(job);
+  t.add_label(label);
+  t.add_group(group);
+  t.add_group_column(column);
+  t.add_log(log);
+  if (mark.from.offset_min) t.add_from_offset_min(*mark.from.offset_min);
+  if (mark.to && mark.to->offset_min) t.add_to_offset_min(*mark.to->offset_min);
+  t.add_is_withdrawn(mark.is_withdrawn);
+  t.add_outcome(static_cast<std::uint8_t>(mark.outcome));
+  return t.Finish();
+}
+
+/// False unless it is a short line of printable UTF-8.
+bool read_name(const flatbuffers::String* text, std::string& name) {
+  if (text == nullptr) return true;
+  if (text->size() > kAlarmNameBytesMax) return false;
+  name = text->str();
+  return printable(name, name.size()) == name;
+}
+
+LogTime time_of(std::int64_t clock_ms, std::int16_t offset_min) {
+  return {clock_ms, offset_min == kNoOffset ? std::nullopt : std::optional(offset_min)};
+}
+
+bool is_period(const LogTime& from, const LogTime& to) {
+  return from.is_valid() && to.is_valid() && ms_between(from, to) > 0 &&
+         from.offset_min.has_value() == to.offset_min.has_value();
+}
+
+/// `names` begins with "".
+bool read_alarm(const fb::Alarm& t, const std::vector<std::string>& names, BoardAlarm& alarm) {
+  if (std::max({t.group(), t.fault(), t.column_1(), t.column_2(), t.column_3()}) >= names.size())
+    return false;
+  alarm = {.id = t.id(),
+           .number = t.number(),
+           .from = time_of(t.from_ms(), t.from_offset_min()),
+           .to = time_of(t.to_ms(), t.to_offset_min()),
+           .rows = t.rows(),
+           .seen_s = t.seen_s(),
+           .group = names[t.group()],
+           .fault = names[t.fault()],
+           .is_open = (t.flags() & kOpen) != 0,
+           .is_answered = (t.flags() & kAnswered) != 0,
+           .is_summary = (t.flags() & kSummary) != 0,
+           .is_unmarkable = (t.flags() & kUnmarkable) != 0};
+  for (const std::uint16_t column : {t.column_1(), t.column_2(), t.column_3()})
+    if (column != 0) alarm.columns.push_back(names[column]);
+  return is_period(alarm.from, alarm.to);
+}
+
+/// `room` is the number of alarms that the message may still have.
+Result<AlarmsOfJob> read_job(const fb::JobAlarms& t, std::size_t room) {
+  AlarmsOfJob job{.job = "", .until = t.until(), .watch = watch_of(t.watch()), .log = t.log()};
+  if (!read_name(t.job(), job.job) || !is_name(job.job)) return wrong("a job has an invalid name");
+  if (t.alarms() == nullptr) return job;
+  const std::size_t count = t.alarms()->size();
+  if (count > room) return wrong("too many alarms");
+  std::vector<std::string> names{""};
+  if (t.names() != nullptr) {
+    if (t.names()->size() > count * kNamesPerAlarm) return wrong("too many names");
+    for (const flatbuffers::String* name : *t.names())
+      if (!read_name(name, names.emplace_back())) return wrong("a name is invalid");
+  }
+  job.alarms.resize(count);
+  for (flatbuffers::uoffset_t i = 0; i < count; ++i) {
+    // The verifier does not check that the structs of a vector are aligned.
+    fb::Alarm aligned;
+    std::memcpy(static_cast<void*>(&aligned), t.alarms()->Data() + i * sizeof aligned,
+                sizeof aligned);
+    if (!read_alarm(aligned, names, job.alarms[i]))
+      return wrong("an alarm has invalid times or names");
+  }
+  return job;
+}
+
+MarkOutcome outcome_of(std::uint8_t number) {
+  const auto outcome = static_cast<MarkOutcome>(number);
+  return outcome <= MarkOutcome::Postponed ? outcome : MarkOutcome::Refused;
+}
+
+bool read_mark(const fb::Mark& t, Mark& mark) {
+  mark = {.number = t.number(),
+          .from = time_of(t.from_ms(), t.from_offset_min().value_or(kNoOffset)),
+          .is_withdrawn = t.is_withdrawn(),
+          .outcome = outcome_of(t.outcome())};
+  if (const auto to_ms = t.to_ms())
+    mark.to = time_of(*to_ms, t.to_offset_min().value_or(kNoOffset));
+  const auto read_job_name = [](const flatbuffers::String* text, std::string& name) {
+    return read_name(text, name) && (name.empty() || is_name(name));
+  };
+  return mark.number != 0 && (mark.to ? is_period(mark.from, *mark.to) : mark.from.is_valid()) &&
+         read_job_name(t.job(), mark.job) && read_job_name(t.log(), mark.log) &&
+         read_name(t.label(), mark.label) && read_name(t.group(), mark.group) &&
+         read_name(t.group_column(), mark.group_column);
+}
+
+}  // namespace
+
+flatbuffers::Offset<fb::BoardAlarms> store(Builder& b, const BoardAlarms& alarms) {
+  std::vector<flatbuffers::Offset<fb::JobAlarms>> jobs;
+  for (const AlarmsOfJob& job : alarms.jobs) {
+    Names names;
+    std::vector<fb::Alarm> all;
+    all.reserve(job.alarms.size());
+    for (const BoardAlarm& alarm : job.alarms) all.push_back(packed(alarm, names));
+    const auto name = b.CreateString(job.job);
+    const auto texts = b.CreateVectorOfStrings(names.list());
+    const auto structs = b.CreateVectorOfStructs(all);
+    jobs.push_back(fb::CreateJobAlarms(b, name, job.until, texts, structs,
+                                       static_cast<std::uint8_t>(job.watch), job.log));
+  }
+  return fb::CreateBoardAlarmsDirect(b, alarms.sent_s, &jobs);
+}
+
+flatbuffers::Offset<List<fb::SavedAlarms>> store(Builder& b, const SavedAlarmNumbers& numbers) {
+  if (numbers.empty()) return {};
+  std::vector<flatbuffers::Offset<fb::SavedAlarms>> list;
+  list.reserve(numbers.size());
+  for (const auto& [job, until] : numbers)
+    list.push_back(fb::CreateSavedAlarmsDirect(b, job.c_str(), until));
+  return b.CreateVector(list);
+}
+
+flatbuffers::Offset<List<fb::Mark>> store(Builder& b, const std::vector<Mark>& marks) {
+  if (marks.empty()) return {};
+  std::vector<flatbuffers::Offset<fb::Mark>> list;
+  list.reserve(marks.size());
+  for (const Mark& mark : marks) list.push_back(store_mark(b, mark));
+  return b.CreateVector(list);
+}
+
+flatbuffers::Offset<fb::MarkReport> store(Builder& b, const MarkReport& report) {
+  if (report == MarkReport()) return {};
+  std::vector<flatbuffers::Offset<fb::RefusedMark>> refused;
+  refused.reserve(report.refused.size());
+  for (const RefusedMark& one : report.refused)
+    refused.push_back(fb::CreateRefusedMark(b, one.number, static_cast<std::uint8_t>(one.outcome)));
+  return fb::CreateMarkReportDirect(b, report.until, refused.empty() ? nullptr : &refused);
+}
+
+Result<BoardAlarms> read(const fb::BoardAlarms& table) {
+  BoardAlarms alarms{table.sent_s()};
+  if (table.jobs() == nullptr) return alarms;
+  if (table.jobs()->size() > kOfferedJobsMax) return wrong("too many jobs");
+  std::size_t room = kBoardAlarmsMax;
+  for (const fb::JobAlarms* one : *table.jobs()) {
+    auto job = read_job(*one, room);
+    if (!job) return job.error();
+    room -= job->alarms.size();
+    alarms.jobs.push_back(*std::move(job));
+  }
+  return alarms;
+}
+
+Result<SavedAlarmNumbers> read(const List<fb::SavedAlarms>* list) {
+  SavedAlarmNumbers numbers;
+  if (list == nullptr) return numbers;
+  if (list->size() > kOfferedJobsMax) return wrong("too many jobs");
+  for (const fb::SavedAlarms* one : *list) {
+    std::string job;
+    if (!read_name(one->job(), job) || !is_name(job)) return wrong("a job has an invalid name");
+    numbers[job] = one->until();
+  }
+  return numbers;
+}
+
+Result<std::vector<Mark>> read(const List<fb::Mark>* list) {
+  std::vector<Mark> marks;
+  if (list == nullptr) return marks;
+  if (list->size() > kBoardMarksMax + kKeptMarksMax) return wrong("too many marks");
+  for (const fb::Mark* one : *list)
+    if (!read_mark(*one, marks.emplace_back())) return wrong("a mark has invalid times or names");
+  return marks;
+}
+
+Result<MarkReport> read(const fb::MarkReport* table) {
+  if (table == nullptr) return MarkReport();
+  MarkReport report{table->until()};
+  if (table->refused() == nullptr) return report;
+  if (table->refused()->size() > kKeptMarksMax) return wrong("too many refused marks");
+  for (const fb::RefusedMark* one : *table->refused())
+    report.refused.push_back(
+        {one->number(), std::max(outcome_of(one->outcome()), MarkOutcome::Refused)});
+  return report;
+}
+
+AlarmWatch watch_of(std::uint8_t number) {
+  const auto watch = static_cast<AlarmWatch>(number);
+  return watch <= AlarmWatch::WithoutRows ? watch : AlarmWatch::None;
+}
+
+}  // namespace signet::alarm_codec

@@ -1,0 +1,130 @@
+// A board's prediction service raises *alarms*, and the owner answers them with *marks*: periods
+// that the coordinator passes on to the board. Each change of either has a rising number. Both
+// sides say up to which number they have the other's, and get the rest, so that a sleeping
+// coordinator, a restart, a new card and a restored backup need no further state.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/log_time.hpp"
+
+namespace signet {
+
+/// The first Hello::job_version whose agents send alarms and take marks.
+inline constexpr std::uint16_t kJobVersionOfAlarms = 11;
+/// The coordinator keeps so many alarms of a board, and no message has more.
+inline constexpr std::size_t kBoardAlarmsMax = 1500;
+inline constexpr std::size_t kAlarmColumnsMax = 3;
+/// Limit in bytes of a class, group or column in an alarm or a mark.
+inline constexpr std::size_t kAlarmNameBytesMax = 128;
+/// The coordinator keeps the newest kKeptMarksMax marks of a board, and the board kBoardMarksMax.
+inline constexpr std::size_t kKeptMarksMax = 200, kBoardMarksMax = 5000;
+
+struct BoardAlarm {
+  std::uint64_t id = 0;        ///< the number of its first change
+  std::uint64_t number = 0;    ///< of its last change
+  LogTime from = {}, to = {};  ///< a period with these times covers its rows
+  std::uint32_t rows = 0;      ///< that are anomalies, or that the model calls this fault
+  std::uint32_t seen_s = 0;    ///< when it last grew, in seconds since 1970
+  std::string group = {};      ///< as group_name() gives it; "" in a log without groups
+  std::string fault = {};      ///< "" for an anomaly
+  std::vector<std::string> columns = {};  ///< those that contribute most to an anomaly
+  bool is_open = false;                   ///< it lasts until the newest row
+  bool is_answered = false;               ///< by the table of periods beside the log
+  bool is_summary = false;                ///< it stands for all further alarms of its day
+  bool is_unmarkable = false;             ///< its job reads no periods, or its rows have no dates
+
+  bool operator==(const BoardAlarm&) const = default;
+};
+
+/// The state of a job's prediction service. These numbers are part of the protocol and never
+/// change.
+enum class AlarmWatch : std::uint8_t {
+  None = 0,  ///< the job has no alarms; also for the numbers of later releases
+  Running = 1,
+  Stopped = 2,
+  WithoutRows = 3,  ///< it runs, but its log gives no predictions
+};
+
+struct AlarmsOfJob {
+  std::string job;
+  std::uint64_t until = 0;              ///< the number of the last change
+  std::vector<BoardAlarm> alarms = {};  ///< in a message, those that the coordinator lacks
+  AlarmWatch watch = AlarmWatch::None;  ///< only in files
+  std::uint8_t log = 0;                 ///< only in the coordinator's file; see BoardModel
+
+  bool operator==(const AlarmsOfJob&) const = default;
+};
+
+/// Only for a coordinator whose offers have `takes_alarms`.
+struct BoardAlarms {
+  std::int64_t sent_s = 0;  ///< by the clock of BoardAlarm::seen_s, which may be wrong
+  std::vector<AlarmsOfJob> jobs = {};
+
+  bool operator==(const BoardAlarms&) const = default;
+};
+
+/// What a board has made of a mark. These numbers are part of the protocol and never change.
+enum class MarkOutcome : std::uint8_t {
+  Waiting = 0,
+  Taken = 1,
+  Refused = 2,  ///< for a reason of a later release
+  NoRows = 3,
+  OtherClock = 4,
+  Overlap = 5,
+  Private = 6,
+  UnknownLog = 7,  ///< the board has several logs, or none for the mark's job
+  NoGroups = 8,    ///< no job of the board names the column of groups
+  Replaced = 9,    ///< by a mark with the same start, for another job with the same log
+  Full = 10,
+  Postponed = 11,  ///< the log or a file cannot be used; the board tries again before each run
+};
+
+/// A line for the table of periods of one of a board's logs.
+struct Mark {
+  std::uint64_t number = 0;
+  std::string job = {};  ///< chooses the log; "": the board's only one
+  LogTime from = {};
+  std::optional<LogTime> to = {};              ///< none: the period is still going on
+  std::string label = {};                      ///< "": its rows are left out
+  std::string group = {}, group_column = {};   ///< "": all groups, and the column of the job
+  bool is_withdrawn = false;                   ///< it only replaces the mark with its start
+  MarkOutcome outcome = MarkOutcome::Waiting;  ///< only in files
+  std::string log = {};  ///< only in a board's file: the job of data.paths that names its log
+
+  /// True if both begin at the same time, for the same group.
+  bool starts_with(const Mark& other) const;
+  /// True if it corrects or withdraws that mark.
+  bool replaces(const Mark& earlier) const;
+  bool operator==(const Mark&) const = default;
+};
+
+struct RefusedMark {
+  std::uint64_t number = 0;
+  MarkOutcome outcome = MarkOutcome::Refused;
+
+  bool operator==(const RefusedMark&) const = default;
+};
+
+/// A board has taken all marks up to a number, except those that it lists.
+struct MarkReport {
+  std::uint64_t until = 0;
+  std::vector<RefusedMark> refused = {};  ///< the newest kKeptMarksMax
+
+  bool operator==(const MarkReport&) const = default;
+};
+
+/// Where the part of `alarm` begins that `marks` leave unanswered; none if they answer it. Any
+/// overlap is an answer, because an alarm usually lasts longer than its fault, unless the alarm
+/// goes on for over an hour afterwards.
+std::optional<LogTime> unanswered_from(const BoardAlarm& alarm, std::span<const Mark> marks);
+
+/// True if the mark has a moment of the alarm, and applies to its group.
+bool touches(const Mark& mark, const BoardAlarm& alarm);
+
+}  // namespace signet
