@@ -1,7 +1,8 @@
 # The command line of `signet`: a file for each command. It is a library, for tests.
 add_library(signet_commands STATIC options.cpp shared_options.cpp
-  agents.cpp deploy.cpp evaluate.cpp export.cpp forget.cpp init.cpp models.cpp page.cpp predict.cpp rename.cpp
-  resume.cpp retire.cpp revoke.cpp rounds.cpp runs.cpp simulate.cpp start.cpp status.cpp stop.cpp token.cpp)
+  agents.cpp alarms.cpp deploy.cpp evaluate.cpp export.cpp forget.cpp init.cpp label.cpp models.cpp page.cpp
+  predict.cpp rename.cpp resume.cpp retire.cpp revoke.cpp rounds.cpp runs.cpp simulate.cpp
+  start.cpp status.cpp stop.cpp token.cpp)
 add_library(signet::commands ALIAS signet_commands)
 target_link_libraries(signet_commands
   PUBLIC signet::cli signet::init signet::simulate

@@ -62,10 +62,10 @@ std::string answer_question(std::string_view question, const std::function<Statu
   const auto& [ask, json] = *opened;
   if (ask == "status") return enveloped("answer", json_of(status()));
   if (ask == "agents") return answer_for_agents(json, agents);
-  return error_answer(
-      "unknown question " + quoted_text(ask) +
-      "; allowed: status, agents, rounds, page, token, tokens, withdraw, revoke, "
-      "rename, runs, upload, file, start, stop, resume, models, deploy, forget, retire");
+  return error_answer("unknown question " + quoted_text(ask) +
+                      "; allowed: status, agents, rounds, page, token, tokens, withdraw, revoke, "
+                      "rename, runs, upload, file, start, stop, resume, models, deploy, forget, "
+                      "retire, alarms, marks, label");
 }
 
 std::string status_json(const StatusAnswer& status, AnswerOf source) {

@@ -263,6 +263,7 @@ Json json_of(const std::string& name, const BoardRecord& board) {
             {"models", std::move(models)}};
   if (!board.declines.empty()) json["declines"] = board.declines;
   if (board.is_far) json["is_far"] = true;
+  if (board.knows_alarms) json["knows_alarms"] = true;
   if (board.budget.limit) each_budget_field(board.budget, FieldWriter{json});
   return json;
 }
@@ -294,6 +295,7 @@ bool read_board(const Json& json, DeploymentRecord& record) {
   reader("support", support);
   reader.later("declines", board.declines);
   reader.later("is_far", board.is_far);
+  reader.later("knows_alarms", board.knows_alarms);
   each_budget_field(board.budget, reader);
   board.support = static_cast<ModelSupport>(support);
   if (!reader.wrong.empty() ||

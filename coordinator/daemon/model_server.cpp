@@ -10,6 +10,7 @@
 #include "coordinator/daemon/log_note.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "coordinator/runs/run_offer.hpp"
+#include "core/base/error.hpp"
 #include "core/base/text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/dated_name.hpp"
@@ -44,6 +45,10 @@ Status ModelServer::keep_in(const std::string& folder) {
   if (!record) return record.error();
   folder_ = std::filesystem::absolute(folder).lexically_normal();
   deployments_ = Deployments(*std::move(record));
+  auto desk = alarm_folder_.emplace(folder_).load(AlarmFolder::Damaged::Rename);
+  if (!desk) return desk.error();
+  desk_ = *std::move(desk);
+  server_.use_desk(desk_);
   drop_missing_files();
   return {};
 }
@@ -57,6 +62,7 @@ Status ModelServer::save(const Deployments& deployments) const {
 void ModelServer::save_reports(Instant now, bool at_once) {
   using namespace model_server_detail;
   const Connections::ByName& boards = connections_.by_name();
+  if (alarm_folder_) alarm_folder_->save_changes(desk_, now, at_once);
   if (folder_.empty() || (!changed_ && boards.empty())) return;
   const Duration wait =
       changed_ ? kSaveWait + kSaveWaitPerBoard * std::ssize(boards) : kContactsEvery;
@@ -85,6 +91,7 @@ void ModelServer::note(const CoordinatorEvent& event) {
   if (renamed == nullptr && revoked == nullptr) return;
   renamed != nullptr ? deployments_.rename(renamed->from, renamed->to)
                      : deployments_.revoke(revoked->name);
+  renamed != nullptr ? desk_.rename(renamed->from, renamed->to) : desk_.forget(revoked->name);
   changed_ = true;
   // At once, because after a crash the jobs would wait for the old name.
   save_reports(steady_now(), true);
@@ -95,7 +102,44 @@ Status ModelServer::receive(Instant now, const std::string& peer, const std::str
                             ByteView frame) {
   auto message = decode_model_message(frame);
   if (!message) return message.error();
-  changed_ |= server_.receive(now, peer, key_name, *std::move(message));
+  if (auto* alarms = std::get_if<BoardAlarms>(&*message)) {
+    server_.take_alarms(now, peer, key_name, std::move(*alarms), unix_time());
+  } else {
+    changed_ |= server_.receive(now, peer, key_name, *std::move(message));
+  }
+  forget_invented_boards();
+  perform_actions();
+  return {};
+}
+
+/// Without keys, anybody can invent names.
+void ModelServer::forget_invented_boards() {
+  if (fleet_ != nullptr || desk_.books().size() <= Deployments::kKeylessBoardsMax) return;
+  for (const auto& [board, book] : AlarmBooks(desk_.books()))
+    if (!knows(board)) desk_.forget(board);
+}
+
+Status ModelServer::mark(const std::string& board, Mark mark) {
+  SIGNET_CHECK(alarm_folder_, "only `serve` takes marks");
+  if (!knows(board)) return unknown_board(board);
+  const auto known = deployments_.record().boards.find(board);
+  if (known != deployments_.record().boards.end()) {
+    const char* on_board = "mark the period on the board with `signet-agent label`";
+    if (!known->second.knows_alarms)
+      return make_error(
+          ErrorKind::Mismatch,
+          quoted_text(board) + " runs " + known->second.software + ", which takes no marks",
+          std::string("upgrade it, or ") + on_board);
+    if (known->second.support != ModelSupport::Offers)
+      return make_error(ErrorKind::Mismatch,
+                        quoted_text(board) + " takes no marks, because it keeps no model files",
+                        on_board);
+  }
+  auto book = desk_.with_mark(board, std::move(mark), unix_time());
+  if (!book) return book.error();
+  if (auto saved = alarm_folder_->save(board, *book); !saved) return saved;
+  desk_.put(board, *std::move(book));
+  server_.announce(board);
   perform_actions();
   return {};
 }
@@ -267,6 +311,21 @@ std::optional<std::string> ModelServer::undecided_board(const std::string& first
     if (std::ranges::count(models, ModelState::Pending, &ModelAnswer::state) > 0) return at->first;
   }
   return std::nullopt;
+}
+
+std::vector<AlarmSource> ModelServer::alarm_sources(Instant now) const {
+  std::vector<AlarmSource> sources;
+  const auto add = [&](const auto& by_name) {
+    for (const auto& [name, ignored] : by_name) {
+      AlarmSource& source = sources.emplace_back(alarm_source(deployments_, desk_, name));
+      const Connection* connection = connections_.find(name);
+      if (connection == nullptr || connection->peer.empty()) continue;
+      source.heard = model_server_detail::unix_time_of(connection->heard, now);
+      source.connected = connection->is_connected(now);
+    }
+  };
+  if (keeps_alarms()) fleet_ != nullptr ? add(fleet_->names()) : add(deployments_.record().boards);
+  return sources;
 }
 
 ModelsAnswer ModelServer::answer(std::string_view after, std::size_t count_max, Instant now) const {

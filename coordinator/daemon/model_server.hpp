@@ -5,26 +5,28 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/control/alarm_answers.hpp"
 #include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/deployment/deployments.hpp"
 #include "coordinator/enrolment/enrolment.hpp"
 #include "coordinator/lifecycle/offer_server.hpp"
+#include "coordinator/runs/alarm_folder.hpp"
 #include "coordinator/runs/run_offer.hpp"
 #include "core/platform/net/transport.hpp"
 #include "core/wire/messages.hpp"
 
 namespace signet {
 
-/// Performs the actions of OfferServer, and keeps the deployments in their file.
+/// Performs the actions of OfferServer, and keeps the deployments and the alarms in their files.
 class ModelServer {
  public:
   /// `fleet` is null without keys.
   ModelServer(CoordinatorTransport& transport, const Enrolment* fleet, Connections& connections)
       : transport_(transport), fleet_(fleet), connections_(connections) {}
 
-  /// Loads the deployments of `folder`, and saves all changes there. A damaged file is renamed.
-  /// Fails like load_deployments().
+  /// Loads the deployments and alarms of `folder`, and saves all changes there. A damaged file is
+  /// renamed. Fails like load_deployments() and AlarmFolder::load().
   Status keep_in(const std::string& folder);
   /// See OfferServer::close_reviews(). Call it in each turn of the loop.
   void close_reviews(Instant now);
@@ -56,10 +58,18 @@ class ModelServer {
   void note_start(const std::string& job, std::optional<std::int64_t> overdue_after_s);
   /// Fails like end_run().
   Status retire(const std::string& job);
+  /// Saves a mark, and sends it as soon as the board is connected. Fails with Missing for an
+  /// unknown board, with Mismatch if it cannot take marks, and like AlarmDesk::with_mark() and
+  /// end_run().
+  Status mark(const std::string& board, Mark mark);
   /// Withdraws the offers whose files were deleted.
   void drop_missing_files();
 
   const Deployments& deployments() const { return deployments_; }
+  /// False unless keep_in() was called.
+  bool keeps_alarms() const { return alarm_folder_.has_value(); }
+  /// All boards, sorted by name; none unless keeps_alarms().
+  std::vector<AlarmSource> alarm_sources(Instant now) const;
   const Connections& connections() const { return connections_; }
   bool knows(const std::string& board) const;
   /// True if the folder has no room for even a small run.
@@ -72,6 +82,7 @@ class ModelServer {
 
  private:
   void set_schedule(const std::string& job, const JobSchedule& schedule);
+  void forget_invented_boards();
   void perform_actions();
   void send_chunk(const SendChunk& chunk);
   void send(const PeerId& peer, const ModelMessage& message);
@@ -83,6 +94,8 @@ class ModelServer {
   const Enrolment* fleet_;
   Connections& connections_;
   Deployments deployments_;
+  AlarmDesk desk_;
+  std::optional<AlarmFolder> alarm_folder_;
   OfferServer server_{connections_, deployments_};
   std::string folder_;  // "": nothing is saved
   bool changed_ = false, save_failed_ = false;

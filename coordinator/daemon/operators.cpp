@@ -105,6 +105,8 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
     if (registrar_ == nullptr) return order_failed(no_keys());
     return std::visit([&](const auto& one) { return carry_out(one, view); }, **order);
   }
+  if (const auto request = read_alarm_request(question))
+    return *request ? answer_on_alarms(**request) : order_failed(request->error());
   if (is_page_question(question)) return page_answer(page_links_);
   if (const auto first = rounds_question(question)) {
     const auto rows = view.rounds(RoundId{*first});
@@ -130,6 +132,27 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
     return answer;
   };
   return signet::answer_question(question, status, agents);
+}
+
+std::string Operators::answer_on_alarms(const AlarmRequest& request) {
+  if (!models_.keeps_alarms())
+    return order_failed({ErrorKind::Denied,
+                         "a coordinator that trains a single run keeps no alarms or marks; use "
+                         "`signet-coordinator serve`"});
+  if (const auto* order = std::get_if<MarkOrder>(&request)) {
+    auto mark = mark_of(*order);
+    const Status saved = mark ? models_.mark(order->board, *std::move(mark)) : mark.error();
+    if (!saved) return order_failed(saved.error());
+    log_info("a mark for {} was {}", order->board, order->withdraws ? "withdrawn" : "made");
+    return order_done();
+  }
+  const std::vector<AlarmSource> sources = models_.alarm_sources(steady_now());
+  if (const auto* question = std::get_if<MarksQuestion>(&request)) {
+    const auto marks = answer_marks(sources, question->board);
+    return marks ? marks_answer(*marks) : order_failed(marks.error());
+  }
+  const auto alarms = answer_alarms(sources, std::get<AlarmsQuestion>(request), unix_time());
+  return alarms ? alarms_answer(*alarms) : order_failed(alarms.error());
 }
 
 std::string Operators::carry_out(const MakeToken& order, RunView& /*view*/) {

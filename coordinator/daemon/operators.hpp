@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/control/alarm_protocol.hpp"
 #include "coordinator/control/answer.hpp"
 #include "coordinator/control/orders.hpp"
 #include "coordinator/control/round_rows.hpp"
@@ -68,6 +69,7 @@ class Operators {
  private:
   std::optional<std::string> answer_to(std::string_view question, RunView& view);
   void send(const Received& question, const std::string& answer);
+  std::string answer_on_alarms(const AlarmRequest& request);
   std::string carry_out(const MakeToken& order, RunView& view);
   std::string carry_out(const ListTokens& order, RunView& view);
   std::string carry_out(const WithdrawToken& order, RunView& view);

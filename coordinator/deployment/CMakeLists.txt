@@ -1,4 +1,4 @@
-# The history of each job, the models that the coordinator offers, and those that boards use.
-add_library(signet_deployment STATIC deployments.cpp history.cpp plan.cpp withholding.cpp)
+# The history of each job, the models that the coordinator offers, those that boards use, and their alarms.
+add_library(signet_deployment STATIC alarm_desk.cpp deployments.cpp history.cpp plan.cpp withholding.cpp)
 add_library(signet::deployment ALIAS signet_deployment)
 target_link_libraries(signet_deployment PUBLIC signet::round signet::wire PRIVATE signet::warnings)

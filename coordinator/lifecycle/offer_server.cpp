@@ -12,12 +12,14 @@ bool OfferServer::greet(const PeerId& peer, const std::string& key_name, const H
   const Connections::Entry* sender = connections_.sender(peer, key_name);
   if (sender == nullptr) return false;
   const ModelSupport support = hello.takes_models ? ModelSupport::Offers : ModelSupport::NoFiles;
-  const bool changed = deployments_.hello(sender->first,
-                                          {.software = printable(hello.software),
-                                           .heard = time,
-                                           .support = support,
-                                           .is_far = hello.far},
-                                          !key_name.empty());
+  const bool changed =
+      deployments_.hello(sender->first,
+                         {.software = printable(hello.software),
+                          .heard = time,
+                          .support = support,
+                          .is_far = hello.far,
+                          .knows_alarms = hello.job_version >= kJobVersionOfAlarms},
+                         !key_name.empty());
   send_offers(*sender);
   return changed;
 }
@@ -32,16 +34,26 @@ bool OfferServer::receive(Instant now, const PeerId& peer, const std::string& ke
   return report != nullptr && take_report(now, *sender, std::move(*report));
 }
 
+void OfferServer::take_alarms(Instant now, const PeerId& peer, const std::string& key_name,
+                              BoardAlarms alarms, std::int64_t time) {
+  Connections::Entry* sender = connections_.sender(peer, key_name);
+  if (sender == nullptr || desk_ == nullptr) return;
+  sender->second.heard = now;
+  if (desk_->receive(sender->first, std::move(alarms), time)) send_offers(*sender);
+}
+
 bool OfferServer::take_report(Instant now, Connections::Entry& sender, ModelReport report) {
   auto& [board, connection] = sender;
   for (const BoardModel& model : report.models) note_outcome(board, model);
   const std::vector<ModelOffer> before = deployments_.offers_for(board);
+  const bool needs_marks = desk_ != nullptr && desk_->report(board, report);
   const bool changed = deployments_.report(board, std::move(report.models), report.budget);
   connection.report_digest = report.digest;
   connection.stage = report.stage;
   // An agent whose run has ended sends a report every second.
   if (report.stage != AgentStage::Staying) connection.returns_until = now + Connection::kReturnTime;
-  if (report.stage == AgentStage::Fetching || deployments_.offers_for(board) != before)
+  if (report.stage == AgentStage::Fetching || needs_marks ||
+      deployments_.offers_for(board) != before)
     send_offers(sender);
   return changed;
 }
@@ -132,11 +144,19 @@ void OfferServer::send_offers(const Connections::Entry& to) {
   for (const auto& [job, schedule] : deployments_.record().schedules)
     if (schedule.is_retired && offers.retired_jobs.size() < kOfferedJobsMax)
       offers.retired_jobs.push_back(job);
+  if (const auto known = deployments_.record().boards.find(board);
+      desk_ != nullptr && known != deployments_.record().boards.end() && known->second.knows_alarms)
+    desk_->complete(offers);
   actions_.emplace_back(SendOffers{connection.peer, std::move(offers)});
 }
 
 void OfferServer::announce() {
   for (const Connections::Entry& entry : connections_.by_name()) send_offers(entry);
+}
+
+void OfferServer::announce(const std::string& board) {
+  const Connections::ByName& boards = connections_.by_name();
+  if (const auto entry = boards.find(board); entry != boards.end()) send_offers(*entry);
 }
 
 void OfferServer::close_run() {

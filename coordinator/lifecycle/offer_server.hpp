@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "coordinator/deployment/alarm_desk.hpp"
 #include "coordinator/deployment/deployments.hpp"
 #include "coordinator/lifecycle/connections.hpp"
 
@@ -32,11 +33,18 @@ class OfferServer {
   OfferServer(Connections& connections, Deployments& deployments)
       : connections_(connections), deployments_(deployments) {}
 
+  /// From now on, boards send their alarms and get their marks. `desk` must outlive the object.
+  void use_desk(AlarmDesk& desk) { desk_ = &desk; }
+
   // These return true if the deployments need saving. `key_name` is "" without keys.
   /// Call it after Connections has noted the hello. `time` is in seconds since 1970.
   bool greet(const PeerId& peer, const std::string& key_name, const Hello& hello,
              std::int64_t time);
   bool receive(Instant now, const PeerId& peer, const std::string& key_name, ModelMessage message);
+
+  /// Takes alarms, which do not change the deployments.
+  void take_alarms(Instant now, const PeerId& peer, const std::string& key_name, BoardAlarms alarms,
+                   std::int64_t time);
 
   /// Closes each review once the connected boards have decided, or after an hour.
   bool close_reviews(Instant now, std::int64_t time);
@@ -46,6 +54,8 @@ class OfferServer {
   void close_run();
   /// Call it after the offers have changed.
   void announce();
+  /// The same for the offers of one board, such as its marks.
+  void announce(const std::string& board);
 
   /// True while an agent whose run has ended still waits for its model.
   bool boards_fetch(Instant now) const;
@@ -61,6 +71,7 @@ class OfferServer {
 
   Connections& connections_;
   Deployments& deployments_;
+  AlarmDesk* desk_ = nullptr;
   RunId open_run_;
   std::string awaited_;  // where the last search for an awaited board has ended
   std::vector<OfferAction> actions_;

@@ -11,7 +11,7 @@ add_custom_command(OUTPUT ${signet_page_code}
 # A unity file would include it by another path, so that Ninja would only notice a change in the following build.
 set_source_files_properties(${signet_page_code} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-add_library(signet_page STATIC ${signet_page_code} answer_strips.cpp compressed.cpp fleet_json.cpp learning.cpp
+add_library(signet_page STATIC ${signet_page_code} alarm_view.cpp answer_strips.cpp compressed.cpp fleet_json.cpp learning.cpp
   metrics.cpp page_access.cpp page_feed.cpp page_json.cpp page_server.cpp round_history.cpp run_archive.cpp)
 add_library(signet::page ALIAS signet_page)
 target_link_libraries(signet_page

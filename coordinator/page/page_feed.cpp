@@ -76,6 +76,7 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   made->agents = std::move(agents);
   made->runs = runs_;
   if (models_) made->models = models_();
+  if (alarms_) made->alarms = alarms_();
   made->address = address_;
   made->points = history_.points();
   made->newest = history_.newest();

@@ -36,6 +36,10 @@ class PageFeed {
   void set_models(std::function<std::vector<BoardModelsAnswer>()> models) {
     models_ = std::move(models);
   }
+  /// The same for `sources`.
+  void set_alarms(std::function<std::vector<AlarmSource>()> sources) {
+    alarms_ = std::move(sources);
+  }
   /// `complete` adds what outlasts a run to the status of each snapshot.
   void complete_status_by(std::function<void(StatusAnswer&)> complete) {
     complete_ = std::move(complete);
@@ -92,6 +96,7 @@ class PageFeed {
   std::vector<BoardResult> earlier_answers_;
   SharedRuns runs_;
   std::function<std::vector<BoardModelsAnswer>()> models_;
+  std::function<std::vector<AlarmSource>()> alarms_;
   std::function<void(StatusAnswer&)> complete_;
   std::string address_;
   StripSampler sampler_;

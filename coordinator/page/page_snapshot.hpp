@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "coordinator/control/alarm_answers.hpp"
 #include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/page/answer_strips.hpp"
@@ -22,6 +23,7 @@ struct PageSnapshot {
   std::vector<AgentAnswer> agents;        ///< sorted by name
   SharedRuns runs;                        ///< null: not known
   std::vector<BoardModelsAnswer> models;  ///< all boards, also those that are away
+  std::vector<AlarmSource> alarms;        ///< the same boards; none without `serve`
   bool has_keys = false;                  ///< boards need a token to join
   std::string address;                    ///< at which boards without keys connect
   LearningVerdict learning;

@@ -1,0 +1,108 @@
+// What `signet alarms`, `signet label` and the page show. Fields are the keys of their JSON, which
+// docs/formats.md lists. Times of a log are texts that `signet label` takes.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "coordinator/deployment/alarm_desk.hpp"
+#include "coordinator/deployment/deployments.hpp"
+
+namespace signet {
+
+/// Why alarms of a board may be missing.
+struct AlarmSilence {
+  std::string cause;     ///< a word for programs
+  std::string reason;    ///< for people; it names no board, so that boards can share a line
+  std::string job = {};  ///< "": all jobs
+
+  bool operator==(const AlarmSilence&) const = default;
+};
+
+/// All that the answers about one board need. Any thread may read it.
+struct AlarmSource {
+  std::string name;
+  std::optional<std::int64_t> heard = {};  ///< its last message, in seconds since 1970
+  bool connected = false;
+  std::vector<AlarmSilence> silences = {};     ///< except that it is away
+  std::shared_ptr<const AlarmBook> book = {};  ///< null: it has no alarms or marks
+};
+
+/// Does not set `connected`.
+AlarmSource alarm_source(const Deployments& deployments, const AlarmDesk& desk,
+                         const std::string& board);
+
+struct AlarmAnswer {
+  std::string job, from, to;
+  std::uint64_t rows = 0;
+  std::string group = {}, fault = {};
+  std::vector<std::string> columns = {};
+  std::int64_t seen = 0;  ///< when it last grew, in seconds since 1970
+  bool open = false, summary = false, answered = false;
+  std::string state = {};                  ///< for people: its answer, or why it has none
+  std::string confirm = {}, dismiss = {};  ///< commands; "" if it is answered or cannot be
+
+  bool operator==(const AlarmAnswer&) const = default;
+};
+
+struct BoardAlarmsAnswer {
+  std::string name;
+  std::optional<std::int64_t> heard = {};
+  bool connected = false;
+  std::vector<AlarmSilence> silences = {};  ///< empty if all its alarms arrive
+  std::uint64_t total = 0, unanswered = 0;  ///< also of those that a brief answer leaves out
+  std::vector<AlarmAnswer> alarms = {};     ///< the newest first
+  /// A character for each hour of the log's last seven days, the first of which begins at
+  /// `first_day`: '.' without an alarm, 'a' with only answered ones, else '!'. "" without alarms.
+  std::string hours = {}, first_day = {};
+
+  bool operator==(const BoardAlarmsAnswer&) const = default;
+};
+
+struct AlarmsQuestion {
+  std::string board = {};  ///< "": all boards whose names follow `after`
+  std::string after = {};
+  std::int64_t days = kAlarmDays;  ///< the alarms that have grown since, by the coordinator's clock
+  bool brief = false;  ///< a few hundred alarms of the whole fleet, the unanswered ones first
+};
+
+struct AlarmsAnswer {
+  std::vector<BoardAlarmsAnswer> boards = {};
+  bool more = false;  ///< request the next ones after the last name
+};
+
+/// Lists `count_max` alarms at most, and prefers the unanswered ones.
+BoardAlarmsAnswer answer_alarms(const AlarmSource& board, std::int64_t days, std::size_t count_max,
+                                std::int64_t now);
+/// Takes only so many of the sorted `boards` that no round is delayed. Fails with Missing.
+Result<AlarmsAnswer> answer_alarms(std::span<const AlarmSource> boards,
+                                   const AlarmsQuestion& question, std::int64_t now);
+/// The silences of the source, or else that it is away.
+std::vector<AlarmSilence> silences_of(const AlarmSource& board);
+
+struct MarkAnswer {
+  std::string from, to, label, group, job;
+  bool withdrawn = false;
+  std::string state = {};   ///< waiting, taken or refused
+  std::string reason = {};  ///< why it was refused, or why a board that has it lets it wait
+
+  bool operator==(const MarkAnswer&) const = default;
+};
+
+struct MarksAnswer {
+  std::vector<MarkAnswer> marks = {};  ///< the oldest first, without completed withdrawals
+  bool incomplete = false;             ///< the board may have further ones
+  bool connected = false;
+};
+
+/// Fails with Missing.
+Result<MarksAnswer> answer_marks(std::span<const AlarmSource> boards, const std::string& board);
+
+Error unknown_board(const std::string& name);
+
+}  // namespace signet

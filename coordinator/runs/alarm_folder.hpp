@@ -1,0 +1,38 @@
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "coordinator/deployment/alarm_desk.hpp"
+#include "core/base/rate_limit.hpp"
+
+namespace signet {
+
+/// Keeps the books of an AlarmDesk in the folder `alarms` of `serve`, with a file for each board.
+/// Alarms that are not saved before a crash are sent again, because their numbers are lost too.
+class AlarmFolder {
+ public:
+  explicit AlarmFolder(const std::string& coordinator_folder)
+      : folder_(coordinator_folder + "/alarms") {}
+
+  enum class Damaged { Skip, Rename };
+  /// Logs each damaged file. Fails like list_folder() and read_file(); the folder need not exist.
+  Result<AlarmDesk> load(Damaged damaged) const;
+
+  /// An empty book has no file. Fails like write_file_atomically().
+  Status save(const std::string& board, const AlarmBook& book) const;
+  /// Saves one changed book, or `at_once` all. A board's file is written eight times in a row at
+  /// most, and then every ten minutes, so that a broken board cannot wear out the disk.
+  void save_changes(AlarmDesk& desk, Instant now, bool at_once);
+
+ private:
+  std::string path_of(const std::string& board) const;
+
+  std::string folder_;
+  std::set<std::string> unsaved_;
+  std::map<std::string, RateLimit> writes_;
+  bool has_failed_ = false;
+};
+
+}  // namespace signet
