@@ -10,7 +10,9 @@
 
 namespace signet {
 
-/// What the model in use of one job names in a log.
+/// What the model in use of one job names in a log. Rows in overlapping copies of a circular table
+/// count twice. After a logger's clock is reset, the board's report describes the week before the
+/// reset, and rows dated among the first rows count as first rows.
 struct JobAlarms {
   LogSettings settings;            ///< of that job
   std::vector<FaultAlarm> alarms;  ///< also the answered ones

@@ -38,6 +38,13 @@ bool contradict(const Period& one, const Period& other) {
          (one.applies_to(other.group) || other.applies_to(one.group));
 }
 
+MarkOutcome outcome_of(const Period& period, const LogPeriods& log) {
+  if (log.rows_of(period) > 0) return MarkOutcome::Taken;
+  if (log.newest() && !period.shares_clock(*log.newest())) return MarkOutcome::OtherClock;
+  const bool is_older = log.oldest() && !period.outlasts(*log.oldest(), 0);
+  return is_older ? MarkOutcome::BeforeLog : MarkOutcome::NoRows;
+}
+
 /// The marks of one log.
 class LogMarks {
  public:
@@ -125,14 +132,10 @@ class LogMarks {
     const DataFiles files = with_table_text(files_, settings, table_text(lines));
     const auto survey = survey_periods(settings, files);
     if (!survey) return refuse_for(survey.error(), settings.table, marks);
-    const auto& newest = survey->periods->newest();
     const auto table = survey->periods->tables().find(settings.table);
-    if (!newest || table == survey->periods->tables().end()) return false;
+    if (!survey->periods->newest() || table == survey->periods->tables().end()) return false;
     for (std::size_t i = 0; i < std::min(marks.size(), table->second.periods.size()); ++i) {
-      const Period& period = table->second.periods[i];
-      const MarkOutcome refusal =
-          period.shares_clock(*newest) ? MarkOutcome::NoRows : MarkOutcome::OtherClock;
-      marks[i]->outcome = survey->periods->rows_of(period) > 0 ? MarkOutcome::Taken : refusal;
+      marks[i]->outcome = outcome_of(table->second.periods[i], *survey->periods);
     }
     return !table->second.periods.empty();
   }
@@ -180,7 +183,7 @@ class MarkPlacer {
     if (is_open(mark) || mark.is_withdrawn)
       for (Mark& earlier : marks)
         if (mark.starts_with(earlier) && mark.log == earlier.log && !earlier.is_withdrawn &&
-            (is_open(earlier) || is_in_force(earlier)))
+            (is_open(earlier) || is_in_force(earlier) || earlier.outcome == MarkOutcome::BeforeLog))
           earlier.outcome = MarkOutcome::Replaced;
     if (marks.size() >= kBoardMarksMax) {
       const auto spent = std::ranges::find_if_not(marks, is_in_force);
@@ -243,9 +246,11 @@ void settle_marks(std::vector<Mark>& marks, std::span<const Mark> received,
   if (config.privacy.epsilon_max) return;
   for (const BoardLog& log : logs) {
     std::vector<Mark*> own;
-    for (Mark& mark : marks)
-      if (log_of(config, mark) == log.path && (is_open(mark) || is_in_force(mark)))
-        own.push_back(&mark);
+    for (Mark& mark : marks) {
+      if (log_of(config, mark) != log.path) continue;
+      if (job && mark.outcome == MarkOutcome::BeforeLog) mark.outcome = MarkOutcome::Postponed;
+      if (is_open(mark) || is_in_force(mark)) own.push_back(&mark);
+    }
     if (!own.empty()) LogMarks(log, files, std::move(own)).settle();
   }
 }

@@ -19,7 +19,8 @@ struct RevokeOptions {
 
 void add_revoke_command(CommandLine& line) {
   const auto options = std::make_shared<RevokeOptions>();
-  Command command(line, "revoke", "Revoke an agent's key.");
+  Command command(line, "revoke",
+                  "Revoke an agent's key; a new card that joins under its name gets its marks.");
   command.required("name", options->order.name, "NAME", "The agent's name");
   options->asking.add_to(command);
   command.examples({"sudo signet revoke cellar"});

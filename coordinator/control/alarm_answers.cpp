@@ -23,6 +23,8 @@ const char* refusal_text(MarkOutcome outcome) {
     case MarkOutcome::Refused: break;
     case MarkOutcome::NoRows:
       return "the log has no rows in this period; check its times and group";
+    case MarkOutcome::BeforeLog:
+      return "the log has no rows this old; check the times, or restore its older files";
     case MarkOutcome::OtherClock:
       return "the log has another clock; write the times as `signet alarms` does, with or without "
              "an offset from UTC";

@@ -103,7 +103,13 @@ void AlarmDesk::put(const std::string& board, AlarmBook book) {
 
 void AlarmDesk::rename(const std::string& from, const std::string& to) {
   put(to, book(from));
-  if (from != to) forget(from);
+  if (from != to) put(from, {});
+}
+
+void AlarmDesk::forget(const std::string& board) {
+  AlarmBook rest{.marks = book(board).marks};
+  for (Mark& mark : rest.marks) mark.outcome = MarkOutcome::Waiting;
+  put(board, std::move(rest));
 }
 
 void AlarmDesk::complete(ModelOffers& offers) const {

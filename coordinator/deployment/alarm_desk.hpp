@@ -62,7 +62,9 @@ class AlarmDesk {
   Result<AlarmBook> with_mark(const std::string& board, Mark mark, std::int64_t now) const;
   void put(const std::string& board, AlarmBook book);
   void rename(const std::string& from, const std::string& to);
-  void forget(const std::string& board) { put(board, {}); }
+  /// Drops all that the board has reported. Its marks wait again, because a board is also revoked
+  /// to let a new card join under its name.
+  void forget(const std::string& board);
 
   /// The boards whose books have changed or gone since the last call.
   std::set<std::string> take_changed() { return std::exchange(changed_, {}); }

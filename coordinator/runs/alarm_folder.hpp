@@ -9,12 +9,13 @@
 
 namespace signet {
 
-/// Keeps the books of an AlarmDesk in the folder `alarms` of `serve`, with a file for each board.
-/// Alarms that are not saved before a crash are sent again, because their numbers are lost too.
+/// Keeps the books of an AlarmDesk in the folder signet.alarms of `serve`, with a file for each
+/// board. Alarms that are not saved before a crash are sent again, because their numbers are lost
+/// too.
 class AlarmFolder {
  public:
   explicit AlarmFolder(const std::string& coordinator_folder)
-      : folder_(coordinator_folder + "/alarms") {}
+      : folder_(coordinator_folder + "/signet.alarms") {}
 
   enum class Damaged { Skip, Rename };
   /// Logs each damaged file. Fails like list_folder() and read_file(); the folder need not exist.

@@ -153,7 +153,7 @@ Result<AlarmsOfJob> read_job(const fb::JobAlarms& t, std::size_t room) {
 
 MarkOutcome outcome_of(std::uint8_t number) {
   const auto outcome = static_cast<MarkOutcome>(number);
-  return outcome <= MarkOutcome::Postponed ? outcome : MarkOutcome::Refused;
+  return outcome <= MarkOutcome::BeforeLog ? outcome : MarkOutcome::Refused;
 }
 
 bool read_mark(const fb::Mark& t, Mark& mark) {

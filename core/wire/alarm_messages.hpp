@@ -83,6 +83,7 @@ enum class MarkOutcome : std::uint8_t {
   Replaced = 9,    ///< by a mark with the same start, for another job with the same log
   Full = 10,
   Postponed = 11,  ///< the log or a file cannot be used; the board tries again before each run
+  BeforeLog = 12,  ///< the log begins later; the board looks again too, since it may be restored
 };
 
 /// A line for the table of periods of one of a board's logs.

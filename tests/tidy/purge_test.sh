@@ -45,7 +45,7 @@ agent_settings() {
   done
 }
 coordinator_files() {
-  files 0123456789abcdef.features alarms/{east,.west}.01234567.alarms{,.damaged}
+  files 0123456789abcdef.features signet.alarms/{east,.west}.01234567.alarms{,.damaged}
   files windows.signet{,-wal,-shm,-rounds-a,-rounds-b,-votes,.control} "windows.$date.signet" "small.$date.signet" \
     signet.fleet{,-wal,.key,.page-key,.key.new-12-0} windows.onnx
   models windows windows.best "windows.$date" "windows.$date.best" windows.diverged
