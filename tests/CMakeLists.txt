@@ -29,7 +29,7 @@ else()
 endif()
 
 # The programs that test parsers of external data. The preset "parsers" builds and runs only these, with sanitizers.
-set(signet_parser_tests agent_config backbone broker_address config control coordinator_config external_trainer
+set(signet_parser_tests agent_config alarms backbone broker_address config control coordinator_config external_trainer
   fuzz identity input job model_file pictures privacy sound wire)
 list(TRANSFORM signet_parser_tests PREPEND test_)
 add_custom_target(parser_tests)
@@ -49,7 +49,7 @@ find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)  # D
 include(suites.cmake)
 
 foreach(module core/base core/identity core/privacy core/kernels core/rules core/signs core/vote core/pictures core/sound core/backbone core/data core/input core/model core/onnx core/optim
-             core/config core/job core/predict core/wire core/platform core/export core/mqtt agent coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)
+             core/config core/job core/predict core/wire core/platform core/export core/mqtt agent alarms coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)
   add_subdirectory(${module})
 endforeach()
 add_subdirectory(bench)  # built on demand: ./dev bench

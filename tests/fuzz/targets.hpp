@@ -93,6 +93,8 @@ void fuzz_enrolment(ByteView input);
 std::vector<Bytes> enrolment_seeds();
 void fuzz_offers(ByteView input);
 std::vector<Bytes> offers_seeds();
+void fuzz_alarms(ByteView input);
+std::vector<Bytes> alarms_seeds();
 void fuzz_mqtt(ByteView input);
 std::vector<Bytes> mqtt_seeds();
 

@@ -1,0 +1,123 @@
+#include <filesystem>
+#include <fstream>
+
+#include "agent/label/mark_checks.hpp"
+#include "agent/label/mark_files.hpp"
+#include "core/input/periods/log_times.hpp"
+#include "core/input/sources.hpp"
+#include "core/platform/files/data_files.hpp"
+#include "core/platform/files/files.hpp"
+#include "tests/alarms/some_alarms.hpp"
+#include "tests/core/platform/temporary_folder.hpp"
+
+namespace signet::alarm_tests {
+
+/// A board whose log has two machines for five hours.
+struct MarkedBoard {
+  test::TemporaryFolder folder;
+  AgentConfig config;
+  std::vector<Mark> marks;
+  std::uint64_t number = 0;
+
+  MarkedBoard() {
+    config.name = "east";
+    config.data_path = write_log("log.csv");
+  }
+  std::string write_log(const std::string& name, const std::string& zone = "") const {
+    std::ofstream log(folder / name);
+    log << "time,pump,flow\n";
+    for (int i = 0; i < 600; ++i)
+      log << log_time_text(minute(i / 2)) << zone << (i % 2 == 0 ? ",a," : ",b,") << i % 7 << "\n";
+    return folder / name;
+  }
+  MarkOutcome take(const MarkOrder& order) {
+    Mark mark = typed(order);
+    mark.number = ++number;
+    settle({&mark, 1});
+    return marks.back().outcome;
+  }
+  void settle(std::span<const Mark> received, const std::optional<Job>& job = {}) {
+    settle_marks(marks, received, config, folder.path(), job);
+    REQUIRE(save_marks(marks, config, folder.path()));
+    CHECK((read_marks(config, folder.path()) == marks));
+  }
+  std::string table(const std::string& name = "model.periods") const {
+    const auto text = read_file(folder / name);
+    return text ? to_text(*text) : "";
+  }
+};
+
+Job job_with_groups() {
+  Job job;
+  job.name = "j";
+  job.data.format = "csv";
+  job.data.normal_class = "ok";
+  job.data.series.group_column = "pump";
+  return job;
+}
+
+TEST_CASE("a new board checks the marks of groups once a run names their column", "[alarms]") {
+  MarkedBoard board;
+  CHECK(board.take({"", "2026-03-01 01:00", "2026-03-01 02:00", "a,\"b", "a"}) ==
+        MarkOutcome::Postponed);
+  board.take({"", "2026-03-01 01:00", "2026-03-01 02:00", "normal", "b"});
+  board.take({"", "2026-03-01 01:00", "2026-03-01 02:00", "clog", "c"});
+  CHECK(board.table().empty());
+  board.settle({}, job_with_groups());
+  CHECK(board.table() ==
+        "from,to,label,pump\n2026-03-01 01:00:00,2026-03-01 02:00:00,\"a,\"\"b\",a\n"
+        "2026-03-01 01:00:00,2026-03-01 02:00:00,ok,b\n");
+  CHECK(board.marks.back().outcome == MarkOutcome::NoRows);
+}
+
+TEST_CASE("a mark waits for a missing log, and needs the log's clock", "[alarms]") {
+  MarkedBoard board;
+  std::filesystem::remove(board.config.data_path);
+  CHECK(board.take({"", "2026-03-01 02:00+01:00", "", "clog"}) == MarkOutcome::Postponed);
+  CHECK(board.take({"", "2026-03-01 00:10", "2026-03-01 00:20", "clog"}) == MarkOutcome::Postponed);
+  board.write_log("log.csv", "Z");
+  board.settle({});
+  CHECK(board.marks.at(0).outcome == MarkOutcome::Taken);
+  CHECK(board.marks.at(1).outcome == MarkOutcome::OtherClock);
+}
+
+TEST_CASE("a mark is taken once its old rows are restored, but not for later ones", "[alarms]") {
+  MarkedBoard board;
+  std::ofstream(board.config.data_path)
+      << "time,pump,flow\n2026-03-01 02:00,a,1\n2026-03-01 02:01,a,2\n";
+  CHECK(board.take({"", "2026-03-01 01:00", "2026-03-01 02:00", "clog"}) == MarkOutcome::BeforeLog);
+  CHECK(board.take({"", "2026-03-01 03:00", "2026-03-01 04:00", "clog"}) == MarkOutcome::NoRows);
+  board.write_log("log.csv");
+  board.settle({}, job_with_groups());
+  CHECK(board.marks.at(0).outcome == MarkOutcome::Taken);
+  CHECK(board.marks.at(1).outcome == MarkOutcome::NoRows);
+}
+
+TEST_CASE("a mark goes to the log of its job, which private jobs read without it", "[alarms]") {
+  MarkedBoard board;
+  const std::string other = board.write_log("other.csv");
+  board.config.job_paths = {{"k", other}, {"l", other}};
+  MarkOrder order{"", "2026-03-01 01:00", "2026-03-01 02:00", "clog"};
+  CHECK(board.take(order) == MarkOutcome::UnknownLog);
+  for (const char* job : {"k", "l"}) {
+    order.job = order.label = job;
+    CHECK(board.take(order) == MarkOutcome::Taken);
+  }
+  CHECK(board.marks.at(0).outcome == MarkOutcome::Replaced);
+  CHECK(board.table().empty());
+  CHECK(board.table("model.k.periods")
+            .ends_with("label\n2026-03-01 01:00:00,2026-03-01 02:00:00,l\n"));
+
+  board.config.further_periods = mark_tables(board.config, board.folder.path());
+  const auto tables = [&](const DataSpec& spec, const std::string& path) {
+    return find_with_periods(spec, path, Part::Train, board.config.own_files(plain_files()), true)
+        ->files.at(0)
+        .period_tables.size();
+  };
+  const DataSpec spec = job_with_groups().data;
+  CHECK(tables(spec, other) == 1);
+  CHECK(tables(spec, board.config.data_path) == 0);
+  CHECK(tables(with_independent_rows(spec), other) == 0);
+}
+
+}  // namespace signet::alarm_tests
