@@ -195,6 +195,7 @@ void EventLoop::guard_memory(Instant now) {
 }
 
 void EventLoop::show_page(Instant now) {
+  if (OpenedPage* page = service_.page()) page->serve(now);
   PageFeed* feed = service_.feed();
   // Without `serve`, the page keeps the last state of the run.
   if (feed == nullptr || (!life_.task() && !service_.options().serve)) return;

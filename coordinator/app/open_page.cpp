@@ -20,6 +20,7 @@ namespace {
 constexpr std::size_t kKeyBytes = 16, kKeyFileMax = 256;
 // So that several coordinators on a machine have pages without configuration.
 constexpr int kFurtherPorts = 10;
+constexpr Duration kTryEvery = std::chrono::seconds(5);
 
 bool is_page_key(const std::string& text) {
   return text.size() == 2 * kKeyBytes &&
@@ -86,26 +87,35 @@ std::vector<std::string> links_of(const PageAddress& address, const std::string&
   return links;
 }
 
-Status serve_browsers(const CoordinatorConfig& config, const std::string& fleet_file,
-                      OpenedPage& page) {
-  auto key = page_key(page_key_path(fleet_file));
-  if (!key) return key.error();
-  PageServer::Setup setup{*parse_page_address(config.page), own_hosts(), *std::move(key),
-                          !service_state_folder().empty()};
-  setup.own_hosts.push_back(host_name());
-  auto server = open_server(setup, *page.feed);
-  if (!server) return server.error();
-  page.server = std::move(*server);
-  const PageAddress& address = page.server->address();
-  page.links = links_of(address, setup.key);
-  if (address.port != setup.address.port && setup.address.port != 0)
-    log_info("port {} is in use, perhaps by another coordinator", setup.address.port);
-  log_info("the status page is at {}; `signet page` prints a link that includes the access key",
-           address.text());
-  return {};
+void warn_of_no_page(const Error& why, const char* outlook) {
+  log_warning(
+      "cannot serve the status page: {}; {}to use another address, set "
+      "`page = \"http://HOST:PORT\"` in the configuration or use --page. To turn the page off, "
+      "set `page = \"\"`",
+      why.message, outlook);
 }
 
 }  // namespace
+
+// Wi-Fi or a VPN may give the machine the page's address long after the coordinator has started.
+void OpenedPage::serve(Instant now) {
+  if (server || !setup || now < next_try) return;
+  const bool is_first = std::exchange(next_try, now + kTryEvery) == Instant::min();
+  setup->own_hosts = own_hosts();
+  setup->own_hosts.push_back(host_name());
+  auto opened = open_server(*setup, *feed);
+  if (!opened && is_first) warn_of_no_page(opened.error(), "the coordinator keeps trying; ");
+  if (!opened) return;
+  server = std::move(*opened);
+  if (server->address().port != setup->address.port && setup->address.port != 0)
+    log_info("port {} is in use, perhaps by another coordinator", setup->address.port);
+  log_info("the status page is at {}; `signet page` prints a link that includes the access key",
+           server->address().text());
+}
+
+std::vector<std::string> OpenedPage::links() const {
+  return server && setup ? links_of(server->address(), setup->key) : std::vector<std::string>();
+}
 
 void OpenedPage::show_rounds(Store& store) const {
   const auto header = store.header();
@@ -125,14 +135,18 @@ std::unique_ptr<OpenedPage> open_page(const CoordinatorConfig& config,
   if (config.page.empty() && config.mqtt.empty()) return nullptr;
   auto page = std::make_unique<OpenedPage>();
   page->feed = std::make_unique<PageFeed>(0, steady_now(), [&waker] { waker.wake(); });
-  const Status opened = config.page.empty() ? Status() : serve_browsers(config, fleet_file, *page);
-  if (!opened)
-    log_warning(
-        "cannot serve the status page: {}; to use another address, set "
-        "`page = \"http://HOST:PORT\"` in the configuration or use --page. To turn the page off, "
-        "set `page = \"\"`",
-        opened.error().message);
-  if (page->server == nullptr && config.mqtt.empty()) return nullptr;
+  if (config.page.empty()) return page;
+  auto key = page_key(page_key_path(fleet_file));
+  if (!key) {
+    warn_of_no_page(key.error(), "");
+    return config.mqtt.empty() ? nullptr : std::move(page);
+  }
+  page->setup = {*parse_page_address(config.page),
+                 {},
+                 *std::move(key),
+                 !service_state_folder().empty(),
+                 page->archive};
+  page->serve(steady_now());
   return page;
 }
 

@@ -49,8 +49,8 @@ const RunResult* ServedRuns::find(std::uint64_t number) const {
 
 std::unique_ptr<RunArchive::Reservation> ServedRuns::reserve(std::uint64_t number) const {
   const OpenedPage* page = service_.page();
-  if (page == nullptr || page->server == nullptr) return nullptr;
-  return std::make_unique<RunArchive::Reservation>(page->server->archive(), std::to_string(number));
+  if (page == nullptr) return nullptr;
+  return std::make_unique<RunArchive::Reservation>(*page->archive, std::to_string(number));
 }
 
 void ServedRuns::list(RunResult run) {

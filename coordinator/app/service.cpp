@@ -115,7 +115,7 @@ Status Service::open_control() {
 void Service::open_page() {
   page_ = signet::open_page(config_, fleet_path(config_, {}), waker_);
   if (!page_) return;
-  operators_->set_page_links(page_->links);
+  operators_->set_page_links([this] { return page_->links(); });
   page_->feed->set_models(
       [this] { return operators_->models("", kAgentsMax, steady_now()).boards; });
   const auto addresses = operators_->addresses_for_boards();

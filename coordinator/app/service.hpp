@@ -39,7 +39,7 @@ class Service {
   CoordinatorTransport& transport() { return *transport_; }
   Operators& operators() { return *operators_; }
   ModelServer& models() { return *models_; }
-  const OpenedPage* page() const { return page_.get(); }
+  OpenedPage* page() const { return page_.get(); }
   PageFeed* feed() const { return page_ ? page_->feed.get() : nullptr; }
   Connections& connections() { return connections_; }
   Waker& waker() { return waker_; }

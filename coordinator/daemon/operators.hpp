@@ -53,7 +53,9 @@ class Operators {
   const Enrolment* fleet() const { return registrar_ != nullptr ? &registrar_->fleet() : nullptr; }
   /// Addresses at which boards can probably reach this coordinator.
   std::vector<std::string> addresses_for_boards() const;
-  void set_page_links(std::vector<std::string> links) { page_links_ = std::move(links); }
+  void set_page_links(std::function<std::vector<std::string>()> links) {
+    page_links_ = std::move(links);
+  }
   void set_runs(SharedRuns runs) { runs_ = std::move(runs); }
   /// Adds the unknown boards, and under `serve` the health of the jobs.
   void add_fleet(StatusAnswer& status, Instant now) const;
@@ -80,7 +82,7 @@ class Operators {
   Registrar* registrar_;
   ModelServer& models_;
   Handlers handlers_;
-  std::vector<std::string> page_links_;
+  std::function<std::vector<std::string>()> page_links_ = [] { return std::vector<std::string>(); };
   SharedRuns runs_ = std::make_shared<const std::vector<RunResult>>();
   std::vector<Received> waiting_;
 };

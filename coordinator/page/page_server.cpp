@@ -169,7 +169,8 @@ PageServer::PageServer(Setup setup, PageFeed& feed)
     : address_(setup.address),
       access_(std::move(setup.address), std::move(setup.own_hosts), std::move(setup.key)),
       feed_(feed),
-      as_service_(setup.as_service) {}
+      as_service_(setup.as_service),
+      archive_(std::move(setup.archive)) {}
 
 Result<std::unique_ptr<PageServer>> PageServer::open(Setup setup, PageFeed& feed) {
   std::unique_ptr<PageServer> server(new PageServer(std::move(setup), feed));
@@ -259,7 +260,7 @@ std::shared_ptr<const PageServer::RunAnswer> PageServer::run_answer(
 
 void PageServer::send_run(mg_connection* connection, const SharedPageSnapshot& now) const {
   const Reply json{200, "OK", "application/json"};
-  const auto run = archive_.read(now, field(connection, "id").value_or(now->status.id));
+  const auto run = archive_->read(now, field(connection, "id").value_or(now->status.id));
   if (!run) return send_error(connection, run.error());
   if (*run != now) {
     const auto uses_it = [&run](const BoardModelsAnswer& board) {
@@ -275,7 +276,7 @@ void PageServer::send_run(mg_connection* connection, const SharedPageSnapshot& n
 }
 
 void PageServer::send_model(mg_connection* connection, const SharedPageSnapshot& now) const {
-  const auto run = archive_.read(now, field(connection, "id").value_or(now->status.id));
+  const auto run = archive_->read(now, field(connection, "id").value_or(now->status.id));
   const auto model = run ? model_download(**run) : run.error();
   if (!model) return send_error(connection, model.error());
   if (++downloads_ > kDownloadsMax)

@@ -30,6 +30,7 @@ class PageServer {
     std::vector<std::string> own_hosts;
     std::string key;          ///< see PageAccess
     bool as_service = false;  ///< see PageContext
+    std::shared_ptr<RunArchive> archive = std::make_shared<RunArchive>();
   };
   /// `feed` must outlive the server. Fails with Unavailable if the port is in use, or Denied if the
   /// system refuses the address; the message names it.
@@ -40,7 +41,6 @@ class PageServer {
   PageServer& operator=(const PageServer&) = delete;
 
   const PageAddress& address() const { return address_; }
-  RunArchive& archive() const { return archive_; }
 
  private:
   PageServer(Setup setup, PageFeed& feed);
@@ -57,7 +57,7 @@ class PageServer {
   PageAccess access_;
   PageFeed& feed_;
   bool as_service_;
-  mutable RunArchive archive_;
+  std::shared_ptr<RunArchive> archive_;
   mutable std::atomic<int> downloads_ = 0;  // in progress
   std::string why_not_;                     // messages of civetweb during its start
   mg_context* context_ = nullptr;
