@@ -1,5 +1,7 @@
 #include "agent/board/saved_route.hpp"
 
+#include <chrono>
+#include <cstdint>
 #include <filesystem>
 #include <sstream>
 
@@ -27,14 +29,20 @@ std::optional<LastRoute> SavedRoute::read() const {
   words >> address >> family >> peer;
   const auto to = parse_endpoint(address);
   if (!to || (family != "4" && family != "6") || !parse_ip_address(peer)) return std::nullopt;
-  return LastRoute{{*to, family == "6"}, peer};
+  LastRoute last{{*to, family == "6"}, peer};
+  std::string kind;
+  if (std::int32_t ms = 0; words >> ms >> kind && ms > 0)
+    last.round_trip = {std::chrono::milliseconds(ms), kind == "exact"};
+  return last;
 }
 
 Status SavedRoute::save(const LastRoute& last) const {
   if (path_.empty()) return {};
-  const std::string text =
-      last.route.to.text() + (last.route.v6 ? " 6 " : " 4 ") + last.peer + "\n";
-  return write_public_file(path_, view_bytes(text));
+  std::string text = last.route.to.text() + (last.route.v6 ? " 6 " : " 4 ") + last.peer;
+  if (const auto& trip = last.round_trip)
+    text += " " + std::to_string(trip->time / std::chrono::milliseconds(1)) +
+            (trip->is_exact ? " exact" : " at-most");
+  return write_public_file(path_, view_bytes(text + "\n"));
 }
 
 }  // namespace signet

@@ -13,7 +13,7 @@ namespace signet {
 ///
 /// The file is agent.address, in a service's state folder or else beside the key agent.key. Its one
 /// line has the address of the configuration, 6 if that is a name for IPv6 or else 4, and the IP
-/// address.
+/// address. If the round trip is known, its milliseconds and "exact" or "at-most" follow.
 class SavedRoute {
  public:
   /// `state_folder`: "" without a service. Without both, nothing is saved.

@@ -87,7 +87,8 @@ CommandOptions add_join(CommandParser& parser, JoinOptions& options, bool& do_no
   join.option("--data", options.data_path, "DIR", "Folder (or csv file) of the training data");
   join.flag("--no-start", do_not_start, "Do not enable or start the service");
   join.seconds("--timeout-s", options.timeout_s,
-               "Time in seconds to wait for the coordinator; default: 60");
+               "Time in seconds to wait for the coordinator; default: 60, or 30 days with "
+               "--boot-folder");
   join.version_flag();
   return join;
 }
@@ -99,7 +100,7 @@ CommandOptions add_doctor(CommandParser& parser, DoctorOptions& options) {
   doctor.option("--config", options.config_file, "FILE",
                 "Configuration file to check; default: /etc/signet/agent.toml");
   doctor.seconds("--timeout-s", options.timeout_s,
-                 "Timeout in seconds for each coordinator address; default: 5");
+                 "Timeout in seconds for each coordinator address; default: 30");
   doctor.flag("--json", options.json, "Print the findings as JSON");
   doctor.version_flag();
   return doctor;

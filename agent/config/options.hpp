@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "agent/config/config.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/base/result.hpp"
 #include "core/config/exit_code.hpp"
 #include "core/predict/predict.hpp"
@@ -31,8 +32,8 @@ struct JoinOptions {
   std::string token;  ///< "-": read it from the standard input
   std::string config_file = "/etc/signet/agent.toml";
   std::optional<std::string> name = {}, data_path = {};
-  bool start = true;  ///< start the service, if there is systemd
-  double timeout_s = 60;
+  bool start = true;                           ///< start the service, if there is systemd
+  double timeout_s = 0;                        ///< 0: the default
   std::vector<std::string> boot_folders = {};  ///< in place of `token`: folders with a token file
 
   bool operator==(const JoinOptions&) const = default;
@@ -42,7 +43,7 @@ struct JoinOptions {
 struct DoctorOptions {
   std::string config_file = "/etc/signet/agent.toml";
   bool json = false;
-  double timeout_s = 5;  ///< per address of the coordinator
+  double timeout_s = seconds(kAttemptMax);  ///< per address of the coordinator
 
   bool operator==(const DoctorOptions&) const = default;
 };

@@ -188,10 +188,10 @@ AddressCheck check_address(const std::string& address, const CheckContext& conte
                            Duration patience) {
   const auto at = parse_endpoint(address);
   if (!at) return {address, at.error()};
-  AddressCheck seen{address, reach(*at, patience)};
+  AddressCheck seen{address, reach(*at, std::min(patience, kConnectMax))};
   if (!seen.reached || !context.key_seen) return seen;
   seen.encrypted = context.encryption.has_value();
-  seen.handshake = try_handshake(*seen.reached, context.encryption, patience);
+  seen.handshake = try_handshake(*seen.reached, context.encryption, patience, &seen.round_trip);
   return seen;
 }
 
@@ -212,13 +212,15 @@ void check_addresses(const CheckContext& context, Duration patience,
       results.push_back(judge_address(seen));
       const auto at = parse_endpoint(one);
       if (at) addresses.push_back(*at);
-      if (at && seen.reached && !reached) reached = {{*at}, seen.reached->host};
+      if (at && seen.reached && (!reached || (seen.round_trip && !reached->round_trip)))
+        reached = {{*at}, seen.reached->host, seen.round_trip};
     }
   }
   settle_addresses(results);
-  if (!last || std::ranges::count(addresses, last->route.to) == 0) last = reached;
-  results.push_back(
-      judge_distance(Dialler(addresses, last, own_networks(), steady_now()).is_far()));
+  // The agent's own measurement counts, because that sets its timers.
+  if (!last || std::ranges::count(addresses, last->route.to) == 0 || (reached && !last->round_trip))
+    last = reached;
+  results.push_back(judge_distance(Dialler(addresses, last, own_networks(), steady_now())));
   findings.insert(findings.end(), results.begin(), results.end());
 }
 

@@ -226,15 +226,28 @@ void settle_addresses(Findings& results) {
     if (result.level == Level::Problem) result.level = Level::Warning;
 }
 
-Finding judge_distance(bool is_far) {
+Finding judge_distance(const Dialler& dialler) {
   using judgements_detail::Level;
-  if (!is_far)
-    return {"timers", Level::Ok,
-            "near: the coordinator is in this board's own network, and is found within seconds"};
+  const auto& last = dialler.last();
+  const Duration trip = last && last->round_trip ? last->round_trip->time : Duration();
+  const std::string answers =
+      std::to_string(std::chrono::ceil<std::chrono::milliseconds>(trip).count()) + " ms";
+  std::string why = "the coordinator has not answered this board yet";
+  if (dialler.distance() == Distance::Routed)
+    why = "the coordinator is outside this board's own network";
+  if (dialler.distance() == Distance::Slow)
+    why = "the coordinator needs " + answers + " to answer, as through a tunnel";
+  if (dialler.distance() == Distance::Near)
+    why = "the coordinator is in this board's own network, and answers within " + answers;
+  if (!dialler.is_far() && dialler.distance() == Distance::Unmeasured)
+    why = "the coordinator's address is on this machine";
+  if (!dialler.is_far())
+    return {"timers", Level::Ok, "near: " + why + "; it is found within seconds"};
   const auto text = [](Duration time) { return std::to_string(static_cast<int>(seconds(time))); };
   return {"timers", Level::Ok,
-          "far: to save bytes, the idle board sends a heartbeat every " + text(kFarHeartbeat) +
-              " s, and tries an absent coordinator every " + text(kFarPauseMax) + " s"};
+          "far: " + why + "; to save bytes, the idle board sends a heartbeat every " +
+              text(kFarHeartbeat) + " s, and tries an absent coordinator every " +
+              text(kFarPauseMax) + " s"};
 }
 
 Finding judge_service(std::string_view shown, const std::string& data_path,

@@ -9,6 +9,7 @@
 #include "core/base/data_files.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
+#include "core/platform/net/dialler.hpp"
 #include "core/platform/net/reach.hpp"
 #include "core/platform/process/control_group.hpp"
 
@@ -37,8 +38,8 @@ Finding judge_memory(Result<std::uint64_t> available, const MemoryCgroup& cgroup
 Finding judge_disk(const std::string& folder, const Result<std::uint64_t>& left,
                    const Status& writable);
 
-/// Says which timers the agent uses; see core/base/far_timers.hpp.
-Finding judge_distance(bool is_far);
+/// Says which timers the agent uses, and why; see core/base/far_timers.hpp.
+Finding judge_distance(const Dialler& dialler);
 
 /// `now`: seconds since 1970 by the board's clock.
 Finding judge_clock(std::int64_t now, bool data_have_age = false);
@@ -48,6 +49,7 @@ struct AddressCheck {
   std::string address;
   Result<Endpoint> reached;  ///< numeric address that accepted a TCP connection
   std::optional<Result<Handshake>> handshake = {};
+  std::optional<RoundTrip> round_trip = {};
   bool encrypted = false;
 };
 Finding judge_address(const AddressCheck& seen);

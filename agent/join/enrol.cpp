@@ -1,8 +1,5 @@
 #include "agent/join/enrol.hpp"
 
-#include <algorithm>
-#include <chrono>
-#include <optional>
 #include <utility>
 #include <vector>
 
@@ -11,16 +8,12 @@
 #include "core/base/name.hpp"
 #include "core/base/version.hpp"
 #include "core/identity/join_key.hpp"
-#include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
-#include "core/platform/log.hpp"
 #include "core/platform/net/enrolment_client.hpp"
 
 namespace signet {
 
 namespace {
-
-constexpr Duration kPerAddress = std::chrono::seconds(5);
 
 /// The connection uses the key pair of the token, because the fleet does not know the board's yet.
 Result<Bytes> request_from_hosts(const JoinToken& token, ByteView request, Duration timeout) {
@@ -28,23 +21,9 @@ Result<Bytes> request_from_hosts(const JoinToken& token, ByteView request, Durat
   KeyPair token_keys;
   token_keys.public_key = key.public_key;
   token_keys.secret_key = key.secret_key;
-  const Instant end = steady_now() + timeout;
-  std::optional<Error> refused;
-  for (std::size_t i = 0;; ++i) {
-    const std::size_t count = token.addresses.size(), at = i % count;
-    // Divides the remaining time, so that each host is tried.
-    const Duration wait =
-        std::min(kPerAddress, (end - steady_now()) / static_cast<Duration::rep>(count - at));
-    auto answer =
-        request_enrolment({token.addresses[at], token.server_key}, token_keys, request, wait);
-    if (answer) return answer;
-    // Another program may answer at one address, and the coordinator at the next.
-    const ErrorKind kind = answer.error().kind;
-    if (kind == ErrorKind::Denied || kind == ErrorKind::Missing) refused = answer.error();
-    const bool last = i + 1 >= count && (refused || steady_now() >= end);
-    if (last) return refused.value_or(answer.error());
-    log_info("{}", answer.error().message);
-  }
+  std::string addresses;
+  for (const std::string& one : token.addresses) addresses += (addresses.empty() ? "" : ", ") + one;
+  return request_enrolment({addresses, token.server_key}, token_keys, request, timeout);
 }
 
 }  // namespace

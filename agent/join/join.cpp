@@ -17,6 +17,7 @@
 #include "agent/join/joined_config.hpp"
 #include "agent/join/token_file.hpp"
 #include "core/base/error.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/input/sources.hpp"
 #include "core/platform/files/access.hpp"
 #include "core/platform/files/files.hpp"
@@ -146,13 +147,19 @@ struct Attempt {
   bool other_key_may_do = false;
 };
 
+/// A board that joins at boot keeps waiting, because each new start would begin with short pauses.
+Duration timeout_of(const JoinOptions& options) {
+  if (options.timeout_s > 0)
+    return std::chrono::duration_cast<Duration>(std::chrono::duration<double>(options.timeout_s));
+  if (options.boot_folders.empty()) return 2 * kAttemptMax;
+  return std::chrono::days(30);
+}
+
 Attempt try_key(const std::string& path, const AgentConfig& config, const JoinOptions& options,
                 const JoinToken& token) {
   const auto keys = key_pair_at(path);
   if (!keys) return {ExitCode::Configuration, keys.error()};
-  const auto timeout =
-      std::chrono::duration_cast<Duration>(std::chrono::duration<double>(options.timeout_s));
-  const auto answer = enrol(token, *keys, wanted_name(config, options), timeout);
+  const auto answer = enrol(token, *keys, wanted_name(config, options), timeout_of(options));
   // Another machine may have the coordinator's address in the board's present network.
   if (!answer && answer.error().kind == ErrorKind::Denied)
     return {refused_for_now(options), answer.error()};

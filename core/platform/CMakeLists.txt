@@ -1,18 +1,18 @@
 # The only module of core/ that accesses the machine.
 add_library(signet_platform STATIC
   board.cpp log.cpp system_error.cpp terminal.cpp wall_clock.cpp
-  ${signet_system}/guards.cpp ${signet_system}/socket_owner.cpp
+  ${signet_system}/direct_connection.cpp ${signet_system}/guards.cpp ${signet_system}/socket_owner.cpp
   ${signet_system}/system_calls.cpp ${signet_system}/system_manager.cpp
   files/access.cpp files/dated_name.cpp files/disk_use.cpp files/data_files.cpp files/feature_cache.cpp files/files.cpp
   files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp files/process_lock.cpp
-  net/control_path.cpp net/control_sockets.cpp net/dialler.cpp net/keys.cpp net/local_socket.cpp net/own_addresses.cpp
-  net/own_networks.cpp net/reach.cpp
+  net/control_path.cpp net/control_sockets.cpp net/dialler.cpp net/enrolment_client.cpp net/keys.cpp net/local_socket.cpp
+  net/own_addresses.cpp net/own_networks.cpp net/reach.cpp
   process/control_group.cpp process/converters.cpp
   process/last_line.cpp process/open_files.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
   process/out_of_memory.cpp process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp
   threads/team.cpp threads/waker.cpp threads/worker.cpp
   zmq/zmq_agent.cpp zmq/zmq_authenticator.cpp zmq/zmq_bind.cpp zmq/zmq_connections.cpp zmq/zmq_control_client.cpp
-  zmq/zmq_coordinator.cpp zmq/zmq_enrolment_client.cpp zmq/zmq_handshake.cpp zmq/zmq_monitor.cpp
+  zmq/zmq_coordinator.cpp zmq/zmq_handshake.cpp zmq/zmq_monitor.cpp
   zmq/zmq_own_peers.cpp zmq/zmq_socket.cpp)
 add_library(signet::platform ALIAS signet_platform)
 target_link_libraries(signet_platform
@@ -27,6 +27,9 @@ if(SIGNET_ARCH STREQUAL "armv6")
   target_sources(signet_platform PRIVATE linux/futexes.cpp)
   set_source_files_properties(linux/futexes.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
+
+# The kernel's header for TCP conflicts with that of the C library.
+set_source_files_properties(${signet_system}/direct_connection.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # Separate objects, because tests replace them by a simulated disk.
 if(BUILD_TESTING)

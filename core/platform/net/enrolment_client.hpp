@@ -9,16 +9,17 @@
 
 namespace signet {
 
-/// The address for enrolment, and the key that the coordinator must prove to have.
+/// The addresses for enrolment, and the key that the coordinator must prove to have.
 struct EnrolmentServer {
-  std::string address;  ///< "tcp://host:7300"
+  std::string address;  ///< "tcp://host:7300", or several with commas between them
   std::string server_key;
 };
 
 /// Sends `request` over an encrypted connection with the key pair `own`, and returns the answer.
-/// Repeats the request until there is one, so that the server must accept repetitions. Fails with
-/// Denied if the other side cannot prove to have `server_key`, Missing if it does not accept `own`,
-/// Unavailable if there is no answer within `timeout`, or Malformed if the address is invalid.
+/// It dials like an agent, so that a long `timeout` costs few bytes. Repeats the request until
+/// there is one, so that the server must accept repetitions. Fails with Denied if the other side
+/// cannot prove to have `server_key`, Missing if it does not accept `own`, Unavailable if there is
+/// no answer within `timeout`, or Malformed if the address is invalid.
 Result<Bytes> request_enrolment(const EnrolmentServer& server, const KeyPair& own, ByteView request,
                                 Duration timeout);
 

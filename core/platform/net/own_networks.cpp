@@ -80,6 +80,12 @@ OwnNetworks own_networks() {
   return networks;
 }
 
+bool is_own_address(const std::string& host, const OwnNetworks& networks) {
+  const auto address = parse_ip_address(host);
+  return address && (host.starts_with("127.") ||
+                     std::ranges::count(networks, *address, &OwnNetwork::address) > 0);
+}
+
 bool is_neighbour(const std::string& host, const OwnNetworks& networks) {
   using namespace own_networks_detail;
   const auto address = parse_ip_address(host);

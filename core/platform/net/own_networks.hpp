@@ -27,6 +27,9 @@ using OwnNetworks = std::vector<OwnNetwork>;
 /// Those of the interfaces that are connected, without IPv6's link-local addresses.
 OwnNetworks own_networks();
 
+/// True if the host is an address of this machine.
+bool is_own_address(const std::string& host, const OwnNetworks& networks);
+
 /// True if the host is an address of this machine, or is reached without a gateway.
 bool is_neighbour(const std::string& host, const OwnNetworks& networks);
 

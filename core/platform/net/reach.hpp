@@ -30,9 +30,10 @@ enum class Handshake {
 };
 
 /// Connects like an agent, but sends no message. This has no effect on the coordinator, even if the
-/// board's agent is connected. Fails with Malformed, or like sockets.
+/// board's agent is connected. Fails with Malformed, or like sockets. A handshake that
+/// succeeds sets `round_trip`, unless that is null.
 Result<Handshake> try_handshake(const Endpoint& at,
                                 const std::optional<AgentTransport::Encryption>& encryption,
-                                Duration timeout);
+                                Duration timeout, std::optional<RoundTrip>* round_trip = nullptr);
 
 }  // namespace signet

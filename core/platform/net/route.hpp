@@ -1,8 +1,10 @@
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "core/base/endpoint.hpp"
+#include "core/base/time.hpp"
 
 namespace signet {
 
@@ -15,10 +17,21 @@ struct Route {
   bool operator==(const Route&) const = default;
 };
 
+/// How quickly the coordinator answers.
+struct RoundTrip {
+  Duration time{};
+  /// True if the kernel has measured it. Otherwise it is the time of an answer, which a busy
+  /// machine makes longer.
+  bool is_exact = false;
+
+  bool operator==(const RoundTrip&) const = default;
+};
+
 /// The route over which the coordinator was heard last.
 struct LastRoute {
   Route route;
   std::string peer;  ///< the IP address that it led to
+  std::optional<RoundTrip> round_trip = {};
 
   bool operator==(const LastRoute&) const = default;
 };

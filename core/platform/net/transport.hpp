@@ -98,6 +98,8 @@ class CoordinatorTransport {
   /// Closes the connections of a key that the gate no longer accepts. Its messages are rejected in
   /// any case.
   virtual void cut_off(const std::string& key) = 0;
+  /// Closes the connection with this routing id, if it is open.
+  virtual void hang_up(const std::string& peer) = 0;
   /// The routing ids of the connections that have brought a message and are still open. Sends
   /// nothing; costs a system call for each.
   virtual std::set<std::string> open_peers() const = 0;
@@ -188,7 +190,9 @@ class AgentTransport {
   virtual Traffic traffic() const = 0;
   /// True if there is a connection.
   virtual bool connected() = 0;
-  /// See core/base/far_timers.hpp.
+  /// True if each address has failed at least once.
+  virtual bool has_tried_all() const = 0;
+  /// See core/base/far_timers.hpp. It may change with the first answer over a connection.
   virtual bool is_far() const = 0;
   virtual const std::optional<LastRoute>& last_route() const = 0;
   /// Number of connections that have been established.
@@ -197,10 +201,10 @@ class AgentTransport {
   /// existing connection is kept. Fails with Malformed without a change.
   virtual Status use_found(const std::vector<std::string>& addresses) = 0;
   /// Reason for failed handshakes since the last call. Denied: the coordinator rejects this board's
-  /// key. NoCommonGround: it has another key, or only one side uses encryption; it has closed
-  /// several handshakes in a row, which does not happen in a restart. Silent: it accepted the
-  /// connection, but did not answer for 10 s. Stranger: with `refuses_strangers`, it is another
-  /// user's, or the system does not tell whose it is.
+  /// key. NoCommonGround: it has another key, or only one side uses encryption, or a tunnel
+  /// does not reach it; it has closed several handshakes in a row, which does not happen in a
+  /// restart. Silent: it accepted the connection, but did not answer in time. Stranger: with
+  /// `refuses_strangers`, it is another user's, or the system does not tell whose it is.
   enum class Trouble { None, Denied, NoCommonGround, Silent, Stranger };
   virtual Trouble trouble() = 0;
 };

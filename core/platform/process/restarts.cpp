@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "core/base/bytes.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/base/from_text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -19,7 +20,7 @@ constexpr Duration kLasting = std::chrono::minutes(1);
 constexpr Duration kPauseFirst = std::chrono::seconds(1);
 constexpr Duration kPauseMost = std::chrono::minutes(5);
 constexpr Duration kLookEvery = std::chrono::seconds(5);
-constexpr unsigned kDoublingsMost = 9;  // 512 s, above the limit
+constexpr unsigned kDoublingsMost = 12;  // 4,096 s, above both limits
 
 // Removes a number and the following `end` from `text`; none if there is no number.
 std::optional<std::uint64_t> take_number(std::string_view& text, char end) {
@@ -45,15 +46,16 @@ void sleep_until(Instant end, Waker& waker) {
 
 }  // namespace
 
-ShortRuns after_another_start(const ShortRuns& before, Instant now) {
-  const bool lasted = now - before.started >= pause_of(before) + kLasting;
+ShortRuns after_another_start(const ShortRuns& before, Instant now, bool is_far) {
+  const bool lasted = now - before.started >= pause_of(before, is_far) + kLasting;
   const bool booted = now < before.started;  // the clock begins at each boot
   return {before.count == 0 || lasted || booted ? 1 : before.count + 1, now};
 }
 
-Duration pause_of(const ShortRuns& runs) {
+Duration pause_of(const ShortRuns& runs, bool is_far) {
   if (runs.count < 2) return Duration::zero();
-  return std::min(kPauseFirst * (1 << std::min(runs.count - 2, kDoublingsMost)), kPauseMost);
+  return std::min(kPauseFirst * (1 << std::min(runs.count - 2, kDoublingsMost)),
+                  is_far ? kFarRetryMax : kPauseMost);
 }
 
 std::string to_text(const ShortRuns& runs) {
@@ -75,10 +77,10 @@ std::string Restarts::folder() {
   return folder == nullptr ? "" : folder;
 }
 
-Restarts::Restarts(const std::string& folder, Instant now) {
+Restarts::Restarts(const std::string& folder, Instant now, bool is_far) : is_far_(is_far) {
   if (folder.empty()) return;
   file_ = folder + "/short-runs";
-  runs_ = after_another_start(read_short_runs(file_), now);
+  runs_ = after_another_start(read_short_runs(file_), now, is_far);
   const std::string text = to_text(runs_);
   saved_ = write_file_atomically(file_, view_bytes(text));
 }

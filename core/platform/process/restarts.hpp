@@ -21,9 +21,10 @@ struct ShortRuns {
 
 /// Counts a start at `now`. The count begins again if the previous start ran for at least a minute
 /// after its wait, or is later than `now`: then the machine has booted since.
-ShortRuns after_another_start(const ShortRuns& before, Instant now);
-/// Wait before the last start: 0, then 1, 2, 4, ... seconds, up to five minutes.
-Duration pause_of(const ShortRuns& runs);
+ShortRuns after_another_start(const ShortRuns& before, Instant now, bool is_far = false);
+/// Wait before the last start: 0, then 1, 2, 4, ... seconds, up to five minutes. On a far board,
+/// where each start costs a connection, it grows to kFarRetryMax.
+Duration pause_of(const ShortRuns& runs, bool is_far = false);
 
 std::string to_text(const ShortRuns& runs);
 /// None if the text was not written by to_text().
@@ -39,9 +40,9 @@ class Restarts {
   static std::string folder();
 
   /// Counts a start. With an empty `folder`, nothing is counted; an unreadable file counts as none.
-  Restarts(const std::string& folder, Instant now);
+  Restarts(const std::string& folder, Instant now, bool is_far = false);
 
-  Duration pause() const { return pause_of(runs_); }
+  Duration pause() const { return pause_of(runs_, is_far_); }
   unsigned count() const { return runs_.count; }
   /// Fails like write_file_atomically(); the next start then does not know about this one.
   const Status& saved() const { return saved_; }
@@ -49,6 +50,7 @@ class Restarts {
   void forget() const;
 
  private:
+  bool is_far_;
   std::string file_;
   ShortRuns runs_;
   Status saved_;

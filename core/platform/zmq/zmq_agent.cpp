@@ -9,6 +9,7 @@
 #include "core/base/endpoint.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/net/dialler.hpp"
+#include "core/platform/net/direct_connection.hpp"
 #include "core/platform/net/reach.hpp"
 #include "core/platform/system_error.hpp"
 #include "core/platform/zmq/zmq_authenticator.hpp"
@@ -18,8 +19,8 @@
 namespace signet {
 namespace zeromq {
 
-// The first is the longest pause between two attempts.
-constexpr int kRetryMaxMs = 2000, kConnectMaxMs = 3000;
+// The longest pause between two tries of one socket.
+constexpr int kRetryMaxMs = 2000;
 // A connection that the coordinator has just closed has no owner either, so it takes this number of
 // failed checks in a row to tell a stranger from a restart.
 constexpr unsigned kChecksOfStranger = 3;
@@ -107,6 +108,7 @@ class Agent final : public AgentTransport {
       look_at_all();
       if (discarded_ != discarded) return false;
     }
+    measure();
     dialler_.heard();
     return true;
   }
@@ -116,6 +118,7 @@ class Agent final : public AgentTransport {
     const bool sent = current_ != nullptr && send_message(current_->dealer.use(), nullptr, frames);
     traffic_.sent += sent ? wire_size(frames, frame_extra()) : 0;
     traffic_.lost += sent ? 0 : 1;
+    if (sent && asked_at_ == kNever) asked_at_ = steady_now();
     if (sent) return true;
     dialler_.retry(steady_now());
     std::ignore = dial();
@@ -129,6 +132,7 @@ class Agent final : public AgentTransport {
     return dialler_.is_connected();
   }
 
+  bool has_tried_all() const override { return dialler_.has_tried_all(); }
   bool is_far() const override { return dialler_.is_far(); }
   const std::optional<LastRoute>& last_route() const override { return dialler_.last(); }
 
@@ -222,18 +226,21 @@ class Agent final : public AgentTransport {
       case News::Lost:
         if (&attempt == current_) dialler_.lost(steady_now());
         return;
-      case News::Denied: return fail(Dialler::Failure::Rejected, Trouble::Denied);
+      case News::Denied: return fail(Dialler::Failure::Denied, Trouble::Denied);
       case News::NoCommonGround: return fail(Dialler::Failure::Rejected, Trouble::NoCommonGround);
-      case News::Silent: return fail(Dialler::Failure::NoAnswer, Trouble::Silent);
+      case News::Silent: return fail(Dialler::Failure::NoHandshake, Trouble::Silent);
+      case News::Closed:
+        return fail(Dialler::Failure::NoHandshake,
+                    dialler_.failed_handshakes(attempt.route) + 1 >= kClosedByKey
+                        ? Trouble::NoCommonGround
+                        : Trouble::None);
       case News::Failed:
-        // It takes several closed handshakes to tell a wrong key from a restart.
-        if (attempt.monitor.failed_at() == Stage::Accepted) return;
+        if (attempt.monitor.failed_at() == Stage::Accepted) return;  // It was reported already.
         return fail(
             attempt.monitor.failed_at() == Stage::Resolving && is_host_name(attempt.route.to.host)
                 ? Dialler::Failure::UnknownName
                 : Dialler::Failure::NoAnswer,
             Trouble::None);
-      case News::Closed:
       case News::Nothing: return;
     }
   }
@@ -253,6 +260,19 @@ class Agent final : public AgentTransport {
     failed_checks_ = 0;
     // Resets the descriptor; no message has come yet.
     if (std::exchange(current_, &attempt) != &attempt) attempt.dealer.pending();
+    asked_at_ = kNever;
+    is_answered_ = false;
+    if (const auto time = direct_round_trip(attempt.monitor.descriptor()))
+      dialler_.measured({*time, true});
+  }
+
+  /// Call it for each message. Only the first one of a connection is sure to be an answer.
+  void measure() {
+    const bool is_first = !std::exchange(is_answered_, true);
+    if (!dialler_.is_connected() || (!is_first && dialler_.distance() != Distance::Slow)) return;
+    if (const auto time = direct_round_trip(current_->monitor.descriptor()))
+      return dialler_.measured({*time, true});
+    if (is_first && asked_at_ != kNever) dialler_.measured({steady_now() - asked_at_, false});
   }
 
   /// libzmq resolves names on its I/O thread, which can take many seconds without a name server.
@@ -278,7 +298,6 @@ class Agent final : public AgentTransport {
       socket = zmq::socket_t(context, zmq::socket_type::dealer);
       set_common_options(socket, options_.message_max, options_.queue_max, frame_extra());
       socket.set(opt::reconnect_ivl_max, kRetryMaxMs);
-      socket.set(opt::connect_timeout, kConnectMaxMs);
       if (is_host_name(route.to.host)) socket.set(opt::ipv6, route.v6);
       if (options_.encryption)
         connect_encrypted(socket, options_.encryption->keys, options_.encryption->server_key);
@@ -306,6 +325,8 @@ class Agent final : public AgentTransport {
   std::vector<WatchedSocket*> sockets_;  // for wait()
   std::uint64_t dealers_ = 0, connections_ = 0, discarded_ = 0;
   unsigned failed_checks_ = 0;  // of the coordinator's user, in a row
+  Instant asked_at_ = kNever;   // of the first message over the connection
+  bool is_answered_ = false;
   Trouble trouble_ = Trouble::None;
   NowAndThen look_anyway_;
   Traffic traffic_;

@@ -2,8 +2,15 @@
 
 #include <cerrno>
 #include <string>
+#include <tuple>
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
+#include "core/platform/net/direct_connection.hpp"
 #include "core/platform/system_error.hpp"
+#include "core/platform/zmq/zmq_monitor.hpp"
 
 namespace signet::zeromq {
 
@@ -43,7 +50,7 @@ Status bind_v6_loopback(zmq::socket_t& socket, std::uint16_t port) {
   return failed == 0 || none ? Status() : bind_error(failed, v6.text());
 }
 
-Status bind_to(zmq::socket_t& socket, Endpoint& address) {
+Status bind_all_families(zmq::socket_t& socket, Endpoint& address) {
   // libzmq accepts the name of an interface here, but not that of a host.
   const bool local = address.host == "localhost";
   const Endpoint first{local ? "127.0.0.1" : address.host, address.port};
@@ -54,6 +61,20 @@ Status bind_to(zmq::socket_t& socket, Endpoint& address) {
   if (!real) return real.error();
   address.port = real->port;
   return local ? bind_v6_loopback(socket, address.port) : Status();
+}
+
+Status bind_to(zmq::context_t& context, zmq::socket_t& socket, Endpoint& address) {
+  // libzmq has no option for the size of segments, but it reports its listening descriptors.
+  SocketEvents events;
+  const int failed = error_of([&] { events.open(context, socket, "bind", ZMQ_EVENT_LISTENING); });
+  const Status bound = failed == 0 ? bind_all_families(socket, address)
+                                   : system_error(failed, address.text(), "no sockets");
+  // macOS refuses this option before there is a connection, and probes for a path's limit itself.
+  while (const auto event = events.next())
+    std::ignore =
+        ::setsockopt(event->value, IPPROTO_TCP, TCP_MAXSEG, &kSegmentMax, sizeof kSegmentMax);
+  events.close_at_once();
+  return bound;
 }
 
 }  // namespace signet::zeromq

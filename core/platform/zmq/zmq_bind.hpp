@@ -7,7 +7,8 @@
 
 namespace signet::zeromq {
 
-/// Binds a socket and stores the actual port in `address`. Fails like CoordinatorTransport::open().
-Status bind_to(zmq::socket_t& socket, Endpoint& address);
+/// Binds a socket of `context`, limits its segments to kSegmentMax, and stores the actual port in
+/// `address`. Fails like CoordinatorTransport::open().
+Status bind_to(zmq::context_t& context, zmq::socket_t& socket, Endpoint& address);
 
 }  // namespace signet::zeromq

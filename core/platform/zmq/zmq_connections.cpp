@@ -43,9 +43,17 @@ std::set<std::string> Connections::open_peers() const {
 }
 
 void Connections::cut_off(const std::string& key) {
+  close(&Connection::key, key);
+}
+
+void Connections::hang_up(const std::string& routing_id) {
+  close(&Connection::routing_id, routing_id);
+}
+
+void Connections::close(std::string Connection::* field, const std::string& value) {
   for (std::size_t at = 0; at < by_descriptor_.size(); ++at) {
     auto& all = by_descriptor_[at];
-    const auto is_its = [&key](const Connection& known) { return known.key == key; };
+    const auto is_its = [&](const Connection& known) { return known.*field == value; };
     if (std::ranges::none_of(all, is_its)) continue;
     const int descriptor = static_cast<int>(at);
     const sockaddr_storage peer = peer_of(descriptor);

@@ -61,7 +61,7 @@ class Coordinator final : public CoordinatorTransport {
     }
     const int failed = error_of([&] { make_sockets(options); });
     if (failed != 0) return system_error(failed, options.listen, "no sockets");
-    return bind_to(router_.use(), address_);
+    return bind_to(*context_, router_.use(), address_);
   }
 
   std::string agent_endpoint() const override { return address_.text(); }
@@ -92,6 +92,7 @@ class Coordinator final : public CoordinatorTransport {
   }
 
   void cut_off(const std::string& key) override { connections_.cut_off(key); }
+  void hang_up(const std::string& peer) override { connections_.hang_up(peer); }
   std::set<std::string> open_peers() const override { return connections_.open_peers(); }
 
   bool receive_enrolment(Received& into) override {

@@ -2,6 +2,7 @@
 #include <optional>
 
 #include "core/platform/clock.hpp"
+#include "core/platform/net/direct_connection.hpp"
 #include "core/platform/net/reach.hpp"
 #include "core/platform/system_error.hpp"
 #include "core/platform/zmq/zmq_authenticator.hpp"
@@ -11,11 +12,12 @@ namespace signet {
 
 Result<Handshake> try_handshake(const Endpoint& at,
                                 const std::optional<AgentTransport::Encryption>& encryption,
-                                Duration timeout) {
+                                Duration timeout, std::optional<RoundTrip>* round_trip) {
   using zeromq::ConnectionMonitor;
   std::optional<zmq::context_t> context;  // destroyed after the sockets
   zmq::socket_t socket;
   ConnectionMonitor monitor;
+  const Instant start = steady_now();
   const int failed = zeromq::error_of([&] {
     context.emplace(1);
     socket = zmq::socket_t(*context, zmq::socket_type::dealer);
@@ -28,10 +30,16 @@ Result<Handshake> try_handshake(const Endpoint& at,
   if (failed != 0) return system_error(failed, at.text(), "cannot be connected to");
   const Waker nobody;
   const Instant end = steady_now() + timeout;
-  bool closed = false;
+  unsigned closed = 0;
   for (Instant now = steady_now(); now < end; now = steady_now()) {
     switch (monitor.next()) {
-      case ConnectionMonitor::News::Connected: return Handshake::Opened;
+      case ConnectionMonitor::News::Connected:
+        if (round_trip != nullptr) {
+          constexpr int kRoundTrips = 5;
+          const auto exact = direct_round_trip(monitor.descriptor());
+          *round_trip = {exact.value_or((steady_now() - start) / kRoundTrips), exact.has_value()};
+        }
+        return Handshake::Opened;
       case ConnectionMonitor::News::Denied: return Handshake::KeyDenied;
       case ConnectionMonitor::News::NoCommonGround: return Handshake::NoCommonGround;
       case ConnectionMonitor::News::Nothing: {
@@ -40,12 +48,14 @@ Result<Handshake> try_handshake(const Endpoint& at,
         break;
       }
       case ConnectionMonitor::News::Silent: return Handshake::NoAnswer;
-      case ConnectionMonitor::News::Closed: closed = true; break;
+      case ConnectionMonitor::News::Closed:
+        if (++closed >= zeromq::kClosedByKey) return Handshake::NoCommonGround;
+        break;
       case ConnectionMonitor::News::Failed:
       case ConnectionMonitor::News::Lost: break;  // libzmq tries again
     }
   }
-  return closed ? Handshake::NoCommonGround : Handshake::NoAnswer;
+  return closed > 0 ? Handshake::NoCommonGround : Handshake::NoAnswer;
 }
 
 }  // namespace signet

@@ -7,6 +7,7 @@
 #include <netdb.h>
 #include <sys/socket.h>
 
+#include "core/base/far_timers.hpp"
 #include "core/platform/clock.hpp"
 
 namespace signet::zeromq {
@@ -15,10 +16,6 @@ constexpr int kConnectionEvents =
     ZMQ_EVENT_CONNECTED | ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_AUTH |
     ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL | ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL |
     ZMQ_EVENT_CONNECT_RETRIED | ZMQ_EVENT_CLOSED | ZMQ_EVENT_DISCONNECTED;
-// A coordinator closes the connection if it cannot decrypt the first message of a handshake. This
-// number in a row means that the keys differ: a coordinator that ends also closes connections, but
-// accepts no new ones.
-constexpr unsigned kClosedByKey = 3;
 
 /// "" if the descriptor is closed by now.
 std::string ip_address_of_peer(int descriptor) {
@@ -31,42 +28,50 @@ std::string ip_address_of_peer(int descriptor) {
   return text.data();
 }
 
-void ConnectionMonitor::open(zmq::context_t& context, zmq::socket_t& socket,
-                             const std::string& name) {
+void SocketEvents::open(zmq::context_t& context, zmq::socket_t& socket, const std::string& name,
+                        int events) {
   const std::string endpoint = "inproc://monitor-" + name;
-  if (zmq_socket_monitor(socket.handle(), endpoint.c_str(), kConnectionEvents) != 0)
-    throw zmq::error_t();
-  zmq::socket_t events(context, zmq::socket_type::pair);
-  events.set(opt::linger, 0);
-  events.connect(endpoint);
-  events_.open(std::move(events));
+  if (zmq_socket_monitor(socket.handle(), endpoint.c_str(), events) != 0) throw zmq::error_t();
+  zmq::socket_t reader(context, zmq::socket_type::pair);
+  reader.set(opt::linger, 0);
+  reader.connect(endpoint);
+  events_.open(std::move(reader));
   watched_ = socket.handle();
-  closed_ = 0;
 }
 
-void ConnectionMonitor::close_at_once() {
+void SocketEvents::close_at_once() {
   if (watched_ != nullptr) zmq_socket_monitor(std::exchange(watched_, nullptr), nullptr, 0);
   events_.close_at_once();
 }
 
-/// libzmq reports the same event for a timeout and for a handshake that the other side closed.
-ConnectionMonitor::News ConnectionMonitor::after_handshake_failed() {
-  constexpr Duration kMargin = std::chrono::seconds(1);
-  if (steady_now() - reached_ >= kHandshakeMax - kMargin) return News::Silent;
-  return ++closed_ >= kClosedByKey ? News::NoCommonGround : News::Closed;
+/// Each event has two frames: its number (16 bits) and value (32 bits), then the address.
+std::optional<SocketEvents::Event> SocketEvents::next() {
+  zmq::message_t part;
+  if (!events_.pending() || !take_part(events_.use(), part)) return std::nullopt;
+  Event event;
+  if (part.size() >= sizeof event.number + sizeof event.value) {
+    std::memcpy(&event.number, part.data(), sizeof event.number);
+    std::memcpy(&event.value, part.data<char>() + sizeof event.number, sizeof event.value);
+  }
+  while (part.more() && take_part(events_.use(), part)) {
+  }
+  return event;
 }
 
-/// Each event has two frames: its number (16 bits) and value (32 bits), then the address.
+void ConnectionMonitor::open(zmq::context_t& context, zmq::socket_t& socket,
+                             const std::string& name) {
+  events_.open(context, socket, name, kConnectionEvents);
+}
+
+/// libzmq reports the same event for a timeout and for a handshake that the other side closed.
+ConnectionMonitor::News ConnectionMonitor::after_handshake_failed() const {
+  constexpr Duration kMargin = std::chrono::seconds(1);
+  return steady_now() - reached_ >= kAttemptMax - kMargin ? News::Silent : News::Closed;
+}
+
 ConnectionMonitor::News ConnectionMonitor::next() {
-  zmq::message_t part;
-  while (events_.pending() && take_part(events_.use(), part)) {
-    std::uint16_t event = 0;
-    if (part.size() >= sizeof event) std::memcpy(&event, part.data(), sizeof event);
-    std::int32_t value = -1;
-    if (part.size() >= sizeof event + sizeof value)
-      std::memcpy(&value, part.data<char>() + sizeof event, sizeof value);
-    while (part.more() && take_part(events_.use(), part)) {
-    }
+  while (const auto next = events_.next()) {
+    const auto [event, value] = *next;
     switch (event) {
       case ZMQ_EVENT_CONNECTED:
         reached_ = steady_now();
@@ -75,10 +80,9 @@ ConnectionMonitor::News ConnectionMonitor::next() {
         stage_ = Stage::Accepted;
         break;
       case ZMQ_EVENT_CLOSED:  // no connection was accepted
-        closed_ = 0;
         stage_ = Stage::Connecting;
         break;
-      case ZMQ_EVENT_HANDSHAKE_SUCCEEDED: closed_ = 0; return News::Connected;
+      case ZMQ_EVENT_HANDSHAKE_SUCCEEDED: return News::Connected;
       case ZMQ_EVENT_HANDSHAKE_FAILED_AUTH: return News::Denied;
       case ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL: return News::NoCommonGround;
       case ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL: return after_handshake_failed();

@@ -10,6 +10,7 @@
 
 #include <poll.h>
 
+#include "core/base/far_timers.hpp"
 #include "core/platform/clock.hpp"
 
 namespace signet::zeromq {
@@ -48,7 +49,7 @@ void set_common_options(zmq::socket_t& socket, std::size_t message_max, int queu
   socket.set(opt::rcvhwm, queue_max);
   socket.set(opt::linger, kLastWords);
   socket.set(opt::ipv6, true);
-  socket.set(opt::handshake_ivl, 10'000);
+  socket.set(opt::handshake_ivl, static_cast<int>(kAttemptMax / milliseconds(1)));
   // TCP gives up a minute after a message that is not acknowledged. Its probes begin only after the
   // longest silence of an idle board, so that a working connection carries none. ZMTP
   // heartbeats are not used: libzmq 4.3.4 aborts (assertion !_io_error) if one is due on a
@@ -61,7 +62,7 @@ void set_common_options(zmq::socket_t& socket, std::size_t message_max, int queu
   socket.set(opt::reconnect_ivl, 200);
   socket.set(opt::reconnect_ivl_max, 10'000);
   // The system's limit is minutes, which is too long when a machine is switched on again.
-  socket.set(opt::connect_timeout, 10'000);
+  socket.set(opt::connect_timeout, static_cast<int>(kConnectMax / milliseconds(1)));
 }
 
 SharedMessage::SharedMessage(const std::vector<Bytes>& frames) {

@@ -12,7 +12,10 @@ TEST_CASE("a board's last route outlasts a restart, unless its file is damaged",
   const SavedRoute file(etc / "agent.key", is_service ? state / "." : "");
   const std::string path = (is_service ? state : etc) / "agent.address";
   CHECK_FALSE(file.read());
-  const LastRoute last{{{"laptop.local", 7300}, true}, "2001:db8::10"};
+  LastRoute last{{{"laptop.local", 7300}, true}, "2001:db8::10"};
+  // The file of 0.12 has no round trip.
+  if (const int ms = GENERATE(0, 3, 4000); ms > 0)
+    last.round_trip = {std::chrono::milliseconds(ms), ms == 3};
   REQUIRE(file.save(last));
   CHECK(exists(path));
   CHECK((file.read() == last));

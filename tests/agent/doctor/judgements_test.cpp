@@ -26,6 +26,21 @@ AddressCheck checked(std::optional<Result<Handshake>> handshake, bool encrypted 
   return {"tcp://lab:7300", Endpoint{"192.0.2.1", 7300}, std::move(handshake), encrypted};
 }
 
+TEST_CASE("the doctor says why a board is near or far", "[agent][doctor]") {
+  const Endpoint laptop{"198.51.100.10", 7300};
+  const auto text = [&laptop](const char* own, int ms) {
+    LastRoute last{{laptop}, laptop.host};
+    if (ms > 0) last.round_trip = {std::chrono::milliseconds(ms)};
+    return judge_distance(Dialler({laptop}, last, {{*parse_ip_address(own), 120}}, {})).text;
+  };
+  CHECK(text("198.51.100.2", 3)
+            .starts_with("near: the coordinator is in this board's own network, and answers "
+                         "within 3 ms"));
+  CHECK(text("198.51.100.2", 60).starts_with("far: the coordinator needs 60 ms to answer"));
+  CHECK(text("198.51.100.2", 0).starts_with("far: the coordinator has not answered this board"));
+  CHECK(text("192.0.2.2", 3).starts_with("far: the coordinator is outside this board's own"));
+}
+
 TEST_CASE("doctor counts the samples and classes of each data format", "[agent][doctor]") {
   using namespace std::string_literals;
   const std::string images = "\0\0\x08\x03\0\0\0\2\0\0\0\1\0\0\0\2"s + "abcd",

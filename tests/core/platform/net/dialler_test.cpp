@@ -40,6 +40,7 @@ struct Board {
     if (!route.v6) tries[host].push_back(now);
     if (answering.contains(host)) {
       dialler.connected(route, answering.at(host));
+      dialler.measured(round_trip);
       return dialler.heard();
     }
     dialler.failed(now, route,
@@ -65,7 +66,7 @@ struct Board {
   /// Connects to `address`, and loses the coordinator.
   void meet(const Endpoint& address) {
     answering = {{address.host, kFirst.host}};
-    REQUIRE(pass(1min) < 1s);
+    REQUIRE(pass(1min) <= 2s);
     answering.clear();
     tries.clear();
     dialler.lost(now);
@@ -81,6 +82,7 @@ struct Board {
   }
 
   Instant now{1000s};
+  RoundTrip round_trip{1ms, true};
   OwnNetworks networks;
   Dialler dialler;
   std::vector<std::pair<Route, Instant>> sockets;  ///< with their next try
@@ -145,7 +147,7 @@ TEST_CASE("a far board tries its last address after growing pauses, and the othe
   }
   board.answering = {{kName.host, "203.0.113.5"}};
   CHECK(board.pass(2h) <= 1h + kFarPauseMax);
-  CHECK((board.dialler.last() == LastRoute{{kName}, "203.0.113.5"}));
+  CHECK((board.dialler.last() == LastRoute{{kName}, "203.0.113.5", board.round_trip}));
 }
 
 TEST_CASE("a far board is back within half of the coordinator's absence",
@@ -180,13 +182,13 @@ TEST_CASE("a new address of the board ends a pause", "[core][platform][dialler]"
 }
 
 TEST_CASE("a restarted board knows its distance and its address", "[core][platform][dialler]") {
-  const LastRoute last{{kName}, kFirst.host};
+  const LastRoute last{{kName}, kFirst.host, RoundTrip{3ms}};
   CHECK_FALSE(Board({kName}, kHome, last).dialler.is_far());
   CHECK(Board({kName}, kHome).dialler.is_far());
-  CHECK_FALSE(Board({kName, kLocalName}, kHome).dialler.is_far());
+  CHECK(Board({kName, kLocalName}, kHome).dialler.distance() == Distance::Unmeasured);
   CHECK_FALSE(Board({}, kAway).dialler.is_far());
   CHECK(Board(kToken, kAway).dialler.is_far());
-  CHECK_FALSE(Board({{"192.0.2.7", 7300}}, kAway, last).dialler.is_far());
+  CHECK(Board({{"192.0.2.7", 7300}}, kAway, last).dialler.distance() == Distance::Unmeasured);
 
   const bool has_saved = GENERATE(false, true);
   Board board(kToken, kAway, has_saved ? std::optional(last) : std::nullopt);
@@ -195,6 +197,62 @@ TEST_CASE("a restarted board knows its distance and its address", "[core][platfo
   board.pass(30min);
   CHECK(board.tries.size() == (has_saved ? 1 : kToken.size()));
   CHECK(board.longest_gap(kName) == kFarPauseMax);
+}
+
+TEST_CASE("a neighbour is near only if it has answered quickly", "[core][platform][dialler]") {
+  Board board({kFirst}, kHome);
+  CHECK(board.dialler.is_far());
+  const auto distance_with = [&board](RoundTrip trip) {
+    board.round_trip = trip;
+    board.meet(kFirst);
+    const Dialler restarted({kFirst}, board.dialler.last(), kHome, board.now);
+    CHECK(restarted.distance() == board.dialler.distance());
+    CHECK(board.dialler.is_far() == (board.dialler.distance() != Distance::Near));
+    return board.dialler.distance();
+  };
+  CHECK(distance_with({10ms, true}) == Distance::Near);
+  CHECK(distance_with({11ms, true}) == Distance::Slow);
+  CHECK(distance_with({50us, true}) == Distance::Near);
+  // A tunnel has taken the coordinator's address.
+  CHECK(distance_with({60ms, false}) == Distance::Slow);
+  CHECK(distance_with({1ms, false}) == Distance::Near);
+  // The machine may be busy for a night.
+  for (int connection = 0; connection < 3; ++connection)
+    CHECK(distance_with({900ms, false}) == Distance::Near);
+  CHECK(distance_with({900ms, false}) == Distance::Slow);
+}
+
+TEST_CASE("a board waits eagerly for a coordinator on its own machine, but not for a tunnel",
+          "[core][platform][dialler]") {
+  const Endpoint own = GENERATE(Endpoint{"127.0.0.1", 7300}, Endpoint{"198.51.100.2", 7300});
+  Board board({own}, own.host == "127.0.0.1" ? network(own.host, 8) : kHome);
+  board.pass(1h);
+  CHECK(board.longest_gap(own) == 2s);
+  board.dialler.failed(board.now, {own}, Dialler::Failure::NoHandshake);
+  CHECK(board.dialler.is_far());
+}
+
+TEST_CASE("an attempt gets its time, however short the pause is", "[core][platform][dialler]") {
+  Board board({kFirst}, kAway);
+  board.meet(kFirst);
+  for (const Instant end = board.now + kAttemptMax; board.now < end; board.now += 100ms)
+    REQUIRE(board.dialler.step(board.now, kAway).empty());
+}
+
+TEST_CASE("connections that bring no message do not end the pauses", "[core][platform][dialler]") {
+  Instant now{1000s};
+  Dialler dialler({kFirst}, {}, kAway, now);
+  int connections = 0;
+  bool is_open = false;
+  for (const Instant end = now + 1h; now < end; now += 1s) {
+    for (const auto& order : dialler.step(now, kAway)) is_open = order.opens;
+    if (!is_open) continue;
+    ++connections;
+    dialler.connected({kFirst}, kFirst.host);
+    dialler.lost(now);
+  }
+  CHECK(connections > 12);
+  CHECK(connections < 35);
 }
 
 TEST_CASE("a far board tries an address in its own network each time",

@@ -57,6 +57,20 @@ class Answering {
   std::thread thread_;
 };
 
+TEST_CASE("the coordinator's small segments let the kernel measure the round trip",
+          "[core][platform][reach]") {
+  const KeyPair server = make_key_pair(), member = make_key_pair();
+  const Answering coordinator(server, {member.public_key});
+  std::optional<RoundTrip> trip;
+  REQUIRE(try_handshake(coordinator.at(), AgentTransport::Encryption{member, server.public_key},
+                        kPatience, &trip));
+  REQUIRE(trip);
+#if defined(__x86_64__)  // qemu does not pass on what TCP knows.
+  CHECK(trip->is_exact);
+#endif
+  CHECK(trip->time > Duration::zero());
+}
+
 TEST_CASE("a handshake shows whether a coordinator accepts the key", "[core][platform][reach]") {
   const KeyPair server = make_key_pair(), member = make_key_pair(), stranger = make_key_pair();
   const Answering coordinator(server, {member.public_key});

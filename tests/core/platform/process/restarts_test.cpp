@@ -25,6 +25,8 @@ TEST_CASE("each start that did not last makes the next wait twice as long, up to
     now += pause_of(runs) + 59s;
   }
   CHECK(pause_of({4000000000, now}) == 300s);
+  CHECK(pause_of({12, now}, true) == 1024s);
+  CHECK(pause_of({4000000000, now}, true) == 1h);
 }
 
 TEST_CASE("a run that went on for a minute after its wait makes the next start the first",
