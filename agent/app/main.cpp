@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "agent/app/measure_job.hpp"
 #include "agent/app/predict_command.hpp"
@@ -20,6 +21,7 @@
 #include "agent/daemon/daemon.hpp"
 #include "agent/data/backbone_store.hpp"
 #include "agent/data/board_data.hpp"
+#include "agent/data/file_stamps.hpp"
 #include "agent/doctor/allow.hpp"
 #include "agent/doctor/doctor.hpp"
 #include "agent/doctor/last_refusal.hpp"
@@ -45,6 +47,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/platform/files/process_lock.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/net/dialler.hpp"
 #include "core/platform/net/keys.hpp"
 #include "core/platform/net/local_socket.hpp"
 #include "core/platform/process/converters.hpp"
@@ -235,12 +238,12 @@ Result<std::optional<ProcessLock>> reserve_key(const std::string& key_file) {
   return std::optional<ProcessLock>();
 }
 
-void save_route(const AgentConfig& config, const SavedRoute& file, const LastRoute& last) {
-  // A single numeric address says it all.
-  if (config.coordinator == last.route.to.text() && last.peer == last.route.to.host) return;
+void save_route(const SavedRoute& file, const LastRoute& last) {
   if (auto saved = file.save(last); !saved)
-    log_warning("cannot save the coordinator's address, so all are tried after a restart: {}",
-                saved.error().message);
+    log_warning(
+        "cannot save the coordinator's address, so a restarted agent may need minutes to connect: "
+        "{}",
+        saved.error().message);
 }
 
 /// Applies changed settings of the file if that is possible while the agent runs, and logs the
@@ -258,10 +261,40 @@ void reload(const AgentOptions& options, const AgentConfig& running, AgentDaemon
   log_info("the configuration was reloaded: log level {}", config->log_level);
 }
 
+bool was_far(const AgentConfig& config) {
+  const auto last = SavedRoute(config.key_file, service_state_folder()).read();
+  return last && Dialler({last->route.to}, last, own_networks(), steady_now()).is_far();
+}
+
+/// Adds what depends on the board's key, and on its state folder.
+void complete(AgentConfig& config) {
+  if (!config.key_file.empty())
+    config.model.first_name = EnrolledName(config.key_file, service_state_folder()).first();
+  config.further_periods = mark_tables(config, service_state_folder());
+}
+
+/// Returns a function that sets `next` once `signet-agent join` has written other files.
+std::function<bool()> watch_for_join(const AgentOptions& options, const AgentConfig& config,
+                                     std::optional<AgentConfig>& next) {
+  const auto stamps = [file = options.config_file.value_or(""), key = config.key_file] {
+    return std::pair(stamp_of(file), stamp_of(key));
+  };
+  return [&options, &next, stamps, first = stamps()] {
+    if (stamps() == first) return false;
+    auto read = read_config(options);
+    if (!read || !read_key_file(read->key_file)) return false;
+    complete(next.emplace(*std::move(read)));
+    return true;
+  };
+}
+
 /// Takes part in runs. The configuration and the data were checked before. The process may end in
-/// this function, after calling `leave`.
+/// this function, after calling `leave`. If a revoked board joins again, it returns with `next`
+/// set.
 ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Waker& waker,
-                    const StopSignals& signals, const std::function<void(ExitCode)>& leave) {
+                    const StopSignals& signals, const std::function<void(ExitCode)>& leave,
+                    std::optional<AgentConfig>& next) {
+  const auto has_joined_again = watch_for_join(options, config, next);
   std::optional<NoCoreDumps> no_core_dumps;
   if (!config.key_file.empty()) no_core_dumps.emplace();
   auto keys = keys_of(config);
@@ -290,7 +323,8 @@ ExitCode join_fleet(const AgentOptions& options, const AgentConfig& config, Wake
   daemon.prepare_by(
       {keep_backbone, [data, &config](const Job& job) { return measure_job(config, *data, job); }});
   if (options.serve) daemon.stay([data] { data->release(); });
-  daemon.on_new_route([&](const LastRoute& last) { save_route(config, route, last); });
+  daemon.stop_if_denied_and(has_joined_again);
+  daemon.on_new_route([&](const LastRoute& last) { save_route(route, last); });
   daemon.on_reload([&] { reload(options, config, daemon); });
   if (looks_for_coordinator(config.coordinator))
     daemon.find_by([key = config.server_key] { return find_coordinator(key); });
@@ -335,7 +369,7 @@ ExitCode run_service(const AgentOptions& options, const AgentConfig& config) {
   Waker waker;
   ServiceManager service;
   const StopSignals signals(waker, service.present() ? Hangup::Reloads : Hangup::Ends);
-  const Restarts restarts(Restarts::folder(), steady_now());
+  const Restarts restarts(Restarts::folder(), steady_now(), was_far(config));
   // A finished run is a success, however short it was: the next start must not be delayed.
   const auto leave = [&](ExitCode code) {
     service.stopping();
@@ -348,7 +382,11 @@ ExitCode run_service(const AgentOptions& options, const AgentConfig& config) {
     if (!there && !options.serve) return fail(ExitCode::Data, there.error());
     // The board still connects, so that each run can tell the coordinator what is wrong.
     if (!there) log_error_lines(there.error().message);
-    code = join_fleet(options, config, waker, signals, leave);
+    std::optional<AgentConfig> next = config;
+    while (const auto current = std::exchange(next, std::nullopt)) {
+      code = join_fleet(options, *current, waker, signals, leave, next);
+      if (next) log_info("the board has joined again, so the agent uses its new key");
+    }
   }
   leave(code);
   return code;
@@ -392,9 +430,7 @@ ExitCode run_agent(const AgentOptions& options) {
         "data.memory: exceeds the {} MB that this process may use; with large data, the agent will "
         "run out of memory",
         memory_total() / 1'000'000);
-  if (!config->key_file.empty())
-    config->model.first_name = EnrolledName(config->key_file, service_state_folder()).first();
-  config->further_periods = mark_tables(*config, service_state_folder());
+  complete(*config);
   if (!options.check) return run_service(options, *config);
   if (auto there = check_data(*config, true); !there) return fail(ExitCode::Data, there.error());
   if (auto keys = keys_of(*config); !keys) return fail(ExitCode::Configuration, keys.error());

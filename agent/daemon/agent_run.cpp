@@ -115,6 +115,7 @@ void AgentRun::handle(const AgentEvent& event) {
   session_.set_traffic(traffic.sent - earlier_traffic_.sent,
                        traffic.received - earlier_traffic_.received);
   session_.set_board(parts_.board.health());
+  session_.set_has_offers(parts_.has_offers());
   AgentActions actions;
   session_.step(steady_now(), event, actions);
   wants_steps_ = session_.wants_steps();

@@ -40,6 +40,7 @@ class AgentRun {
     DataWatch::Renew renew = {};
     DataWatch::Confirm confirm = {};
     std::function<bool()> has_open_offer = [] { return false; };
+    std::function<bool()> has_offers = [] { return false; };  ///< see Hello
     /// The data are read only once the coordinator's marks are in their table.
     std::function<void(const Job&)> prepare_marks = [](const Job&) {};
     std::function<bool()> settles_marks = [] { return false; };

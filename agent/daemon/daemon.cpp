@@ -64,6 +64,7 @@ AgentDaemon::AgentDaemon(const AgentConfig& config, AgentTransport& transport, W
   // Chosen before the data are loaded: the questions that kernels are tested with take memory.
   best_kernels();
   parts_.has_open_offer = [this] { return offers_.has_open_offer(steady_now()); };
+  parts_.has_offers = [this] { return offers_.has_offers(); };
   parts_.prepare_marks = [this](const Job& job) { offers_.prepare_marks(job); };
   parts_.settles_marks = [this] { return offers_.settles_marks(); };
   // The board may have missed the end of the run, and its local layers are needed.
@@ -105,6 +106,7 @@ void AgentDaemon::turn() {
   look_at_board();
   look_at_connection();
   receive();
+  look_at_distance();
   look_at_route();
   look_for_trouble();
   look_for_coordinator();
@@ -127,7 +129,7 @@ void AgentDaemon::look_at_log() {
 
 void AgentDaemon::begin_run() {
   phase_ = Phase::Session;
-  identity_.is_far = transport_.is_far();
+  identity_.is_far = is_far_ = transport_.is_far();
   run_ = std::make_unique<AgentRun>(parts_, identity_);
   run_->allow(allowance_);
   run_->step(TimePassed{});
@@ -148,7 +150,7 @@ void AgentDaemon::end_session() {
   }
   const RunId run = run_->session().run();
   if (run == RunId{}) next_run_from_ = steady_now() + kAfterMissedRun;
-  if (run_finished()) offers_.leave(steady_now(), run);
+  if (run_finished()) offers_.leave(steady_now(), run, identity_.stays);
   run_->store_model();
 }
 
@@ -223,7 +225,14 @@ void AgentDaemon::look_at_connection() {
   if (std::exchange(connections_, connections) == connections) return;
   handshakes_failed_ = 0;
   offers_.connected();
-  run_->step(Connected{transport_.is_far()});
+  is_far_ = transport_.is_far();
+  run_->step(Connected{is_far_});
+}
+
+/// The coordinator must hear of a change, because it waits longer for far boards.
+void AgentDaemon::look_at_distance() {
+  if (transport_.connected() && std::exchange(is_far_, transport_.is_far()) != transport_.is_far())
+    run_->step(Connected{is_far_});
 }
 
 void AgentDaemon::look_at_route() {
@@ -237,6 +246,7 @@ void AgentDaemon::look_for_trouble() {
   using Trouble = AgentTransport::Trouble;
   const Trouble trouble = transport_.trouble();
   if (trouble == Trouble::Denied) run_->step(KeyDenied{});
+  if (run_->session().denial() && idle() && has_joined_again_()) run_->step(StopRequested{});
   if (trouble == Trouble::Stranger) run_->step(StrangerListens{});
   if (trouble != Trouble::NoCommonGround && trouble != Trouble::Silent) return;
   // The transport repeats its attempts.
@@ -250,7 +260,8 @@ void AgentDaemon::look_for_trouble() {
         "another program listens on that port",
         config_.coordinator, times);
   log_warning(
-      "each connection to {} is closed at once{}: either the server_key setting does not match the "
+      "each connection to {} is closed at once{}: a tunnel cannot reach the coordinator, the "
+      "server_key setting does not match the "
       "coordinator's key, or only one side uses encryption; start the coordinator in the folder "
       "that holds its key and signet.fleet, or run `signet-agent join` again",
       config_.coordinator, times);
@@ -278,7 +289,9 @@ void AgentDaemon::found(const Result<std::vector<std::string>>& addresses) {
 }
 
 void AgentDaemon::report_status() {
-  if (const Exit why = run_->session().declined().value_or(Exit()); why.text != declined_) {
+  const AgentSession& session = run_->session();
+  if (const Exit why = session.denial().value_or(session.declined().value_or(Exit()));
+      why.text != declined_) {
     declined_ = why.text;
     tell_decline_(exit_code_of(why.ending), declined_);
   }

@@ -53,7 +53,15 @@ class AgentDaemon {
   void set_guest(GuestRules rules);
   /// Lets the daemon wait for another run after each finished one. It calls `after_run` in between,
   /// while no other thread uses the board's data.
-  void stay(std::function<void()> after_run) { after_run_ = std::move(after_run); }
+  void stay(std::function<void()> after_run) {
+    after_run_ = std::move(after_run);
+    identity_.stays = true;
+  }
+  /// Sets a question that is asked while the board's key is denied. If the answer is yes, the
+  /// daemon stops.
+  void stop_if_denied_and(std::function<bool()> has_joined_again) {
+    has_joined_again_ = std::move(has_joined_again);
+  }
   /// Runs until a signal or a permanent error, and without stay() until the end of a run.
   ExitCode run();
   /// The last message of the session, after run().
@@ -76,6 +84,7 @@ class AgentDaemon {
   void free_run();
   void receive();
   void look_at_connection();
+  void look_at_distance();
   void look_at_route();
   void look_for_trouble();
   void look_for_coordinator();
@@ -96,9 +105,11 @@ class AgentDaemon {
   Instant next_status_;
   std::uint64_t earlier_votes_ = 0;      // of the runs before run_
   std::uint64_t connections_ = 0;        // connections that were established
+  bool is_far_ = false;                  // as the session was told
   std::uint64_t handshakes_failed_ = 0;  // since the last established connection
   ServiceManager service_;
   std::function<void()> reload_ = [] {};
+  std::function<bool()> has_joined_again_ = [] { return false; };
   Decline tell_decline_ = [](ExitCode, const std::string&) {};
   std::string declined_;  // the last reason for tell_decline_
   std::function<void(const LastRoute&)> tell_route_ = [](const LastRoute&) {};

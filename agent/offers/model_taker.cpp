@@ -27,7 +27,11 @@ constexpr std::int64_t kLiveAgeMaxS = std::int64_t{7} * 86'400;
 constexpr std::uintmax_t kRereadBytesMax = 4'000'000;
 // The live errors of a board that predicts change all the time.
 constexpr Duration kReportEvery = std::chrono::minutes(5), kFarReportEvery = std::chrono::hours(2);
-constexpr Duration kLeavingReportEvery = std::chrono::seconds(1);
+// A leaving agent repeats its report to show that it is there. While it waits for a model, both
+// sides give up after ten seconds.
+constexpr Duration kLeavingReportEvery = std::chrono::seconds(1),
+                   kFarFetchingReportEvery = std::chrono::seconds(5),
+                   kFarDecidingReportEvery = std::chrono::minutes(1);
 // A chunk may take half a minute on a slow link.
 constexpr Duration kSilenceMax = std::chrono::seconds(10),
                    kFetchSilenceMax = std::chrono::minutes(1);
@@ -124,11 +128,13 @@ void ModelTaker::take_offers(Instant now, ModelOffers offers) {
     KeptStart(*files_, job).remove();
   }
   open_run_ = offers.open_run;
-  reported_ = offers.report_digest;
+  // Later offers may have crossed a report.
+  if (are_first || offers.report_digest == 0) reported_ = offers.report_digest;
+  if (are_first) reported_stage_ = AgentStage::Staying;
   alarms_.take_offers(offers);
   marks_.take_offers(offers);
   client_.set_offers(std::move(offers.offers));
-  // The coordinator answers each report of a leaving agent, and no request before the first one.
+  // The coordinator answers no request before it has a report.
   if (!left_run_ || are_first) next_report_ = now;
 }
 
@@ -265,7 +271,8 @@ void ModelTaker::decided(const ModelOffer& offer, const OfferResult& result) {
       client_.decide(arrival);
     return save_decisions();
   }
-  if (choice.outcome == OfferOutcome::Failed) return client_.fail(steady_now(), choice.reason);
+  if (choice.outcome == OfferOutcome::Failed)
+    return client_.fail(steady_now(), choice.reason, result.is_damaged);
   const auto earlier = client_.decisions().find(offer.job);
   BoardModel decision =
       earlier == client_.decisions().end() ? BoardModel{offer.job} : earlier->second;
@@ -357,11 +364,18 @@ void ModelTaker::report(Instant now, AgentStage stage) {
   ModelReport report{AgentStage::Staying, 0, models(), budget_.read(), marks_.report()};
   report.digest = digest(ByteView(encode_model_message(report))) | 1U;
   report.stage = stage;
-  if (stage == AgentStage::Staying && report.digest == reported_) return;
-  if (transport_.send({encode_model_message(report)})) reported_ = report.digest;
+  const bool is_same = report.digest == reported_ && stage == reported_stage_;
+  if (is_same && (stage == AgentStage::Staying || now < repeat_at_)) return;
+  if (!transport_.send({encode_model_message(report)})) return;
+  reported_ = report.digest;
+  reported_stage_ = stage;
+  repeat_at_ = now + (!transport_.is_far()            ? kLeavingReportEvery
+                      : stage == AgentStage::Fetching ? kFarFetchingReportEvery
+                                                      : kFarDecidingReportEvery);
 }
 
-void ModelTaker::leave(Instant now, RunId run) {
+void ModelTaker::leave(Instant now, RunId run, bool stays) {
+  awaits_review_ = !stays || !transport_.is_far();
   left_run_ = run;
   next_report_ = heard_ = now;
 }
@@ -369,8 +383,9 @@ void ModelTaker::leave(Instant now, RunId run) {
 AgentStage ModelTaker::stage(Instant now) const {
   if (!left_run_) return AgentStage::Staying;
   const bool offer_follows = open_run_ != RunId{} && open_run_ == *left_run_;
-  return offer_follows || client_.fetches(now) || client_.waits_for_others() ? AgentStage::Fetching
-                                                                             : AgentStage::Deciding;
+  return offer_follows || client_.fetches(now) || (awaits_review_ && client_.waits_for_others())
+             ? AgentStage::Fetching
+             : AgentStage::Deciding;
 }
 
 bool ModelTaker::waits(Instant now) const {
@@ -386,7 +401,7 @@ bool ModelTaker::has_open_offer(Instant now) const {
 
 void ModelTaker::stay(Instant now) {
   left_run_.reset();
-  reported_ = 0;  // The coordinator waits for the new stage, even if the models are the same.
+  reported_stage_ = AgentStage::Staying;  // The hello that follows says so.
   if (coordinator_offers_) report(now, AgentStage::Staying);
 }
 

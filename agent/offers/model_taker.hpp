@@ -48,6 +48,8 @@ class ModelTaker {
   void turn(Instant now);
   Instant due() const;
 
+  /// True once the offers have come over the present connection.
+  bool has_offers() const { return coordinator_offers_; }
   /// True while an offer is being fetched or considered.
   bool has_open_offer(Instant now) const;
   /// See MarkTaker::prepare() and is_settling().
@@ -60,8 +62,9 @@ class ModelTaker {
   /// Renews the report of the job's alarms, as for a run in which the board does not vote.
   void look_for_alarms(const Job& job);
 
-  /// The agent's part in `run` is over. It should stay as long as waits() is true.
-  void leave(Instant now, RunId run);
+  /// The agent's part in `run` is over. It should stay as long as waits() is true. If it `stays`
+  /// anyway, a far board does not wait for the other boards' decisions.
+  void leave(Instant now, RunId run, bool stays);
   bool waits(Instant now) const;
   /// Ends leave() for an agent that waits for the next run.
   void stay(Instant now);
@@ -106,6 +109,9 @@ class ModelTaker {
   std::optional<RunId> left_run_;
   Instant heard_{}, next_report_ = kNever, next_alarms_ = kNever;
   std::uint64_t reported_ = 0;  // the digest of the report that the coordinator has
+  AgentStage reported_stage_ = AgentStage::Staying;
+  Instant repeat_at_{};  // the report of a leaving agent
+  bool awaits_review_ = true;
   std::shared_ptr<std::atomic<bool>> cancelled_ = std::make_shared<std::atomic<bool>>(false);
   std::unique_ptr<Worker> worker_;  // null until the first offer
 };

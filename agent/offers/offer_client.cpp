@@ -5,12 +5,14 @@
 
 #include "core/base/check.hpp"
 #include "core/model/file/safetensors.hpp"
+#include "core/wire/messages.hpp"
 
 namespace signet {
 namespace offer_client_detail {
 
 constexpr Duration kRetryFirst = std::chrono::seconds(2);
 constexpr Duration kRetryLongest = std::chrono::hours(1);
+constexpr Duration kDownloadLongest = std::chrono::days(1);
 
 }  // namespace offer_client_detail
 
@@ -75,8 +77,12 @@ Instant OfferClient::due() const {
 std::optional<ModelRequest> OfferClient::next_request(Instant now) {
   if (const ModelOffer* offer = active_ ? nullptr : next_offer(now)) {
     active_ = Download{*offer, offer->bytes - offer->backbone_bytes};
-    if (auto kept = waiting_.extract(offer->id)) {
-      active_ = std::move(kept.mapped());
+    std::optional<Download> kept;
+    if (auto waiting = waiting_.extract(offer->id)) kept = std::move(waiting.mapped());
+    if (const auto failed = failures_.find(offer->id); !kept && failed != failures_.end())
+      kept = std::exchange(failed->second.kept, std::nullopt);
+    if (kept) {
+      active_ = std::move(kept);
       active_->offer = *offer;
       active_->stage = Stage::Fetched;
     }
@@ -85,8 +91,9 @@ std::optional<ModelRequest> OfferClient::next_request(Instant now) {
     return std::nullopt;
   active_->request_at = now + PieceSize::kRepeatAfter;
   // The board may need no more than the header.
-  if (active_->file->empty() && piece_.bytes() > PieceSize::kFirst)
-    return ModelRequest{active_->offer.id, 0, PieceSize::kFirst};
+  if (active_->file->empty())
+    return ModelRequest{active_->offer.id, 0, std::min(piece_.bytes(), PieceSize::kFirst),
+                        job_digest(job_texts_[active_->offer.job])};
   piece_.requested(now);
   return ModelRequest{active_->offer.id, active_->file->size(), piece_.bytes()};
 }
@@ -102,9 +109,13 @@ void OfferClient::add_chunk(Instant now, const ModelChunk& chunk) {
       chunk.offset != active_->file->size())
     return;
   if (chunk.data.empty() || chunk.offset + chunk.data.size() > active_->end)
-    return fail(now, "the model file on the coordinator is cut off or has changed");
+    return fail(now, "the model file on the coordinator is cut off or has changed", true);
   piece_.arrived(now);
-  if (chunk.offset == 0) active_->job_text = chunk.job_text;
+  if (chunk.offset == 0) {
+    std::string& known = job_texts_[active_->offer.job];
+    if (!chunk.job_text.empty()) known = chunk.job_text;
+    active_->job_text = known;
+  }
   active_->file->insert(active_->file->end(), chunk.data.begin(), chunk.data.end());
   active_->request_at = Instant::min();
   const bool had_header =
@@ -175,14 +186,16 @@ bool OfferClient::set_alarms(const std::string& job, const std::optional<AlarmRe
   return std::exchange(decision.alarms, alarms) != alarms;
 }
 
-void OfferClient::fail(Instant now, std::string reason) {
+void OfferClient::fail(Instant now, std::string reason, bool is_damaged) {
   using namespace offer_client_detail;
   SIGNET_CHECK(active_, "an offer was being fetched");
   piece_.interrupted();
   Failure& failure = failures_[active_->offer.id];
   failure.reason = std::move(reason);
   failure.retry_at = now + failure.wait;
-  failure.wait = std::clamp(2 * failure.wait, kRetryFirst, kRetryLongest);
+  failure.wait =
+      std::clamp(2 * failure.wait, kRetryFirst, is_damaged ? kDownloadLongest : kRetryLongest);
+  if (!is_damaged) failure.kept = std::move(active_);
   active_.reset();
 }
 

@@ -53,8 +53,10 @@ class OfferClient {
   /// Returns nothing while another offer is in progress. The offer stays until end_postponed().
   std::optional<Fetched> take_postponed(Instant now);
   void end_postponed(const ModelOffer& offer);
-  /// The offer is fetched again: the first time at once, then after waits that grow to an hour.
-  void fail(Instant now, std::string reason);
+  /// The offer is considered again: the first time at once, then after waits that grow to an hour.
+  /// Its file is kept unless it `is_damaged`. Then the waits grow to a day, as each costs a
+  /// download.
+  void fail(Instant now, std::string reason, bool is_damaged = false);
   /// The job's newest offer is fetched again, because its model is gone.
   void forget(const std::string& job) { decisions_.erase(job); }
 
@@ -88,6 +90,7 @@ class OfferClient {
     std::string reason;
     Instant retry_at;
     Duration wait{};
+    std::optional<Download> kept = {};
   };
 
   struct Postponed {
@@ -103,9 +106,10 @@ class OfferClient {
 
   Decisions decisions_;
   std::vector<ModelOffer> offers_;
-  std::map<std::uint64_t, Failure> failures_;   // by the id of the offer
-  std::map<std::string, Postponed> postponed_;  // by job
-  std::map<std::uint64_t, Download> waiting_;   // by the id of the offer
+  std::map<std::uint64_t, Failure> failures_;     // by the id of the offer
+  std::map<std::string, Postponed> postponed_;    // by job
+  std::map<std::uint64_t, Download> waiting_;     // by the id of the offer
+  std::map<std::string, std::string> job_texts_;  // of the last offer, by job
   std::optional<Download> active_;
   PieceSize piece_;
 };

@@ -117,8 +117,9 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
     file = *completed;
   }
   if (digest(file) != offer.digest)
-    return result_of(OfferOutcome::Failed,
-                     "the file is damaged: its checksum is wrong after the download");
+    return {.choice = {OfferOutcome::Failed,
+                       "the file is damaged: its checksum is wrong after the download"},
+            .is_damaged = true};
   auto candidate = read_candidate(file, *std::move(job));
   if (!candidate)
     return result_of(OfferOutcome::Failed,

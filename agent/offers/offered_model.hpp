@@ -20,6 +20,7 @@ struct OfferResult {
   bool is_private = false;
   bool needs_more = false;                 ///< of the file; nothing was decided
   std::optional<AlarmReport> alarms = {};  ///< of the model that is in use afterwards
+  bool is_damaged = false;                 ///< the file has to be fetched again
 };
 
 /// Completes the file from what the board holds, checks its digest, and calls choose_model(). Takes

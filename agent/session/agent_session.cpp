@@ -41,6 +41,10 @@ Instant AgentSession::deadline() const {
 void AgentSession::on(Instant now, const Arrived& event) {
   last_heard_ = now;
   joining_.heard();
+  const auto* welcome = std::get_if<Welcome>(&event.message);
+  const auto* heartbeat = std::get_if<Heartbeat>(&event.message);
+  if (welcome == nullptr || welcome->begun)
+    allow_quiet(now, std::chrono::seconds(heartbeat != nullptr ? heartbeat->quiet_s : 0));
   std::visit([this, now](const auto& message) { on_message(now, message); }, event.message);
 }
 
@@ -139,21 +143,42 @@ void AgentSession::on(Instant now, const TimePassed& /*event*/) {
   if (exchange_.expire(now, silent) || holdout_.expire(now)) end_if_final(now);
   if (ended()) return;
   if (silent) return rejoin_after_silence(now);
-  if (now >= next_heartbeat_) {
-    const Activity activity = loading_ == Loading::UnderWay ? Activity::Loading
-                              : sync_.is_fetching()         ? Activity::CatchingUp
-                              : training_ || measures_end() ? Activity::Training
-                                                            : Activity::Idle;
-    out_.send(Heartbeat{run(), replica() ? replica()->next_round() : RoundId{}, activity, false,
-                        board_.heat_c, board_.load});
-    next_heartbeat_ = now + out_.jittered(job_->round.heartbeat);
-    download_.repeat_if_due(now);
-  }
+  if (now >= next_heartbeat_) send_heartbeat(now);
   sync_.repeat_if_due(now);
   if (now >= rest_until_) {
     rest_until_ = kNever;
     reconsider(now);
   }
+}
+
+void AgentSession::send_heartbeat(Instant now) {
+  const Activity activity = loading_ == Loading::UnderWay ? Activity::Loading
+                            : sync_.is_fetching()         ? Activity::CatchingUp
+                            : training_ || measures_end() ? Activity::Training
+                                                          : Activity::Idle;
+  Heartbeat heartbeat{run(),         replica() ? replica()->next_round() : RoundId{},
+                      activity,      false,
+                      board_.heat_c, board_.load};
+  IdlePace& pace = joining_.idle_pace();
+  const bool is_quiet = may_be_quiet_ && !download_.active() && !sync_.is_fetching() &&
+                        pace.interval() > job_->round.heartbeat;
+  quiet_ = is_quiet ? pace.speak(now) : Duration();
+  if (is_quiet) heartbeat.quiet_s = pace.quiet_s();
+  out_.send(heartbeat);
+  next_heartbeat_ = now + (is_quiet ? quiet_ : out_.jittered(job_->round.heartbeat));
+  download_.repeat_if_due(now);
+}
+
+/// A far board uses its idle pace while the coordinator's heartbeats allow that. Any other news of
+/// the run ends it.
+void AgentSession::allow_quiet(Instant now, Duration allowed) {
+  IdlePace& pace = joining_.idle_pace();
+  const bool may = joining_.joined() && pace.is_far() && allowed > Duration::zero();
+  if (std::exchange(may_be_quiet_, may) == may) return;
+  has_repeated_hello_ = false;
+  if (may) return pace.begin(now, allowed);
+  quiet_ = {};
+  next_heartbeat_ = std::min(next_heartbeat_, now + job_->round.heartbeat);
 }
 
 void AgentSession::on(Instant /*now*/, const StopRequested& /*event*/) {
@@ -263,8 +288,11 @@ void AgentSession::on_message(Instant now, const Heartbeat& heartbeat) {
   if (!joining_.joined()) return;
   // Our ready hello, or the welcome to a run that has begun, was lost or could not be processed.
   if (loading_ == Loading::Done && (heartbeat.activity == Activity::Loading ||
-                                    (!begun_ && heartbeat.activity != Activity::Waiting)))
-    return send_hello(now);
+                                    (!begun_ && heartbeat.activity != Activity::Waiting))) {
+    // The coordinator also says this to a board that waits for its trainer, perhaps for weeks.
+    if (!may_be_quiet_ || !std::exchange(has_repeated_hello_, true)) send_hello(now);
+    return;
+  }
   if (heartbeat.run != run() || !begun_) return;
   const bool behind = heartbeat.round > sync_.open_round();
   sync_.on_open_round(heartbeat.round);
@@ -322,6 +350,7 @@ void AgentSession::on_message(Instant /*now*/, const T& /*message*/) {
 
 std::string AgentSession::status_line() const {
   const std::string at_rest = allowance_.pace == Pace::Full ? "" : ", " + why_at_rest().text;
+  if (const auto why = denial()) return why->text;
   if (joining_.waits_for_run()) return "waiting for a run" + at_rest;
   if (!joining_.joined() && declined()) return "declined the job: " + declined()->text;
   if (!joining_.joined()) return "looking for the coordinator" + at_rest;

@@ -63,6 +63,8 @@ class AgentSession {
   const std::optional<Exit>& declined() const { return declined_.why(); }
   /// See Joining::is_idle().
   bool is_idle() const { return joining_.is_idle(); }
+  /// The reason if the coordinator has denied the board's key since the last connection.
+  std::optional<Exit> denial() const;
   bool is_in_run() const { return joining_.joined(); }
   /// False while local steps are to stop, because the board pauses or the run is over.
   bool wants_steps() const {
@@ -72,6 +74,8 @@ class AgentSession {
   void set_traffic(std::uint64_t sent, std::uint64_t received) { end_.set_traffic(sent, received); }
   /// Sets the values for heartbeats; the caller updates them.
   void set_board(const BoardHealth& board) { board_ = board; }
+  /// See Hello::has_offers.
+  void set_has_offers(bool has_offers) { joining_.set_has_offers(has_offers); }
   /// State in one line for people: "round 412, loss 0.31, waiting for the update".
   std::string status_line() const;
 
@@ -107,6 +111,8 @@ class AgentSession {
   template <typename T>  // messages that only an agent sends
   void on_message(Instant now, const T& message);
 
+  void send_heartbeat(Instant now);
+  void allow_quiet(Instant now, Duration allowed);
   Instant silent_at() const;
   void leave_phase();
   void hello_again(Instant now);
@@ -155,7 +161,10 @@ class AgentSession {
   LinkPace pace_;
   ReplicaSync sync_{out_, pace_};
   Instant last_heard_, next_heartbeat_ = kNever;
-  unsigned slow_silences_ = 0;  // since a download has begun; see silent_at()
+  unsigned slow_silences_ = 0;       // since a download has begun; see silent_at()
+  bool may_be_quiet_ = false;        // the run stands still, and the board is far
+  Duration quiet_{};                 // that its last heartbeat has announced
+  bool has_repeated_hello_ = false;  // while it may be quiet
 
   // Job and data:
   Loading loading_ = Loading::Nothing;

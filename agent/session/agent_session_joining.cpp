@@ -1,11 +1,13 @@
 // Joining a run: hello, job and data, welcome, refusals.
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "agent/session/agent_session.hpp"
 #include "core/base/cause.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/error.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/data/names.hpp"
 #include "core/data/places.hpp"
 #include "core/job/open_sizes.hpp"
@@ -58,14 +60,15 @@ void AgentSession::rejoin_after_silence(Instant now) {
 Instant AgentSession::silent_at() const {
   constexpr unsigned kDoublingsMax = 4;
   const bool fetches = sync_.is_fetching() || download_.active();
-  return last_heard_ +
+  return last_heard_ + with_wake_up(quiet_) +
          job_->round.silence * (1U << (fetches ? std::min(slow_silences_, kDoublingsMax) : 0));
 }
 
 /// Returns to the state before the welcome. Data, replica and downloads are kept.
 void AgentSession::leave_phase() {
   joining_.leave();
-  begun_ = false;
+  begun_ = may_be_quiet_ = false;
+  quiet_ = {};
   sync_.interrupt();
   // The next welcome says whether the run still has these constants.
   if (job_ && external_parameters(job_->model) > 0) download_.suspend();
@@ -79,8 +82,7 @@ void AgentSession::hello_again(Instant now) {
 
 // A new connection: sends a hello immediately instead of waiting for the next interval.
 void AgentSession::on(Instant now, const Connected& event) {
-  joining_.lose_connection(now);
-  joining_.set_far(event.is_far);
+  joining_.connect(now, event.is_far);
   declined_.expire();  // the coordinator closes all connections before each run
   hello_again(now);
 }
@@ -101,6 +103,9 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                                           std::to_string(welcome.protocol) + ", this agent " +
                                           std::to_string(kProtocolOldest) + " to " +
                                           std::to_string(kProtocol) + "; update the older one");
+  joining_.note_release(welcome.job_version);
+  const std::string* text = joining_.job_of(welcome);
+  if (text == nullptr) return hello_again(now);
   serving_ = welcome.serving;
   offered_ = welcome.run;
   offered_digest_ = welcome.digest;
@@ -108,15 +113,15 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
   const bool renamed = !welcome.name.empty() && welcome.name != joining_.name();
   const std::optional<double> holdout =
       welcome.holdout > 0 ? std::optional(welcome.holdout) : std::nullopt;
-  const bool anew = renamed || !job_ || welcome.job != job_text_ ||
-                    job_->evaluate.holdout != holdout || job_->training.adapt != welcome.adapt;
+  const bool anew = renamed || !job_ || *text != job_text_ || job_->evaluate.holdout != holdout ||
+                    job_->training.adapt != welcome.adapt;
   if (download_.active() && anew) {
     download_.suspend();
     loading_ = Loading::Nothing;
   }
   if (loading_ == Loading::UnderWay && anew) return;  // repeated after loading
   if (anew) {
-    auto job = parse_job(welcome.job, "job");
+    auto job = parse_job(*text, "job");
     if (!job) {
       const std::string why = "the coordinator's job cannot be read: " + job.error().message;
       if (!serving_) return end_.exit(Ending::BadJob, why);
@@ -139,7 +144,7 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
     const bool same_work =
         !renamed && loading_ == Loading::Done && changed_keys(*job_, *job).empty();
     if (renamed) joining_.rename(welcome.name);
-    job_text_ = welcome.job;
+    job_text_ = *text;
     job_ = std::move(*job);
     end_.hide_data_errors(job_->privacy.enabled());
     if (!same_work) {
@@ -190,7 +195,7 @@ void AgentSession::decline(Instant now, Exit why, Reason public_reason) {
 void AgentSession::stay_out(Instant now) {
   end_.leave_job(offered_, declined_.public_reason());
   leave_phase();
-  joining_.stay_out(now, declined_.take_hello_wait());
+  joining_.stay_out(now, declined_);
 }
 
 void AgentSession::wait_for_run(Instant now, Duration silence_allowed) {
@@ -280,6 +285,7 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
 
 void AgentSession::on_message(Instant now, const Refuse& refuse) {
   const std::string said = std::string(to_string(refuse.reason)) + ": " + refuse.text;
+  joining_.note_release(refuse.job_version);
   switch (refuse.reason) {
     case RefusalReason::Protocol:
     case RefusalReason::DataMismatch:
@@ -370,16 +376,23 @@ void AgentSession::on(Instant /*now*/, const TrainerFailed& event) {
   end_.fail(run(), event.problem);
 }
 
+std::optional<Exit> AgentSession::denial() const {
+  if (!joining_.is_denied()) return std::nullopt;
+  return Exit{Ending::Refused,
+              "the coordinator rejects this board's key: it was revoked, or belongs to another "
+              "fleet; join with a new token"};
+}
+
 void AgentSession::on(Instant now, const KeyDenied& /*event*/) {
-  const std::string why =
-      "the coordinator rejects this board's key: it was revoked, or belongs to another "
-      "fleet; join with a new token";
-  out_.note(NoteLevel::Warning, why);
   if (joining_.joined()) {
     leave_phase();
     joining_.postpone_hello(now);
   }
-  if (joining_.key_denied(now)) end_.exit(Ending::Refused, why);
+  const bool gives_up = joining_.key_denied(now);
+  const Exit why = denial().value_or(Exit());
+  // The agent may stay for months, so only powers of two are logged.
+  if (std::has_single_bit(joining_.denials())) out_.note(NoteLevel::Warning, why.text);
+  if (gives_up) end_.exit(why.ending, why.text);
 }
 
 void AgentSession::on(Instant /*now*/, const StrangerListens& /*event*/) {

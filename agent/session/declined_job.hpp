@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "agent/session/session_outbox.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/wire/reasons.hpp"
 
 namespace signet {
@@ -37,6 +38,11 @@ class DeclinedJob {
   /// The time until the next hello, which shows the coordinator that the board is still there.
   Duration take_hello_wait() {
     return std::exchange(hello_wait_, next_wait(hello_wait_, kHelloLongest));
+  }
+  /// For a far board, whose heartbeats show that: the time of the hello that tries the job again.
+  Instant take_quiet_retry(Instant now) {
+    return std::max(retry_at_,
+                    now + std::exchange(hello_wait_, std::min(2 * hello_wait_, kFarRetryMax)));
   }
   /// The next welcome may be that of another run, even with the same number.
   void expire() { retry_at_ = Instant::min(); }

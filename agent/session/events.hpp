@@ -67,7 +67,7 @@ struct AllowanceChanged {
   /// Set if this is the reason. `allowance.why` is then its text, and stays on the board.
   std::optional<TrainerProblem> trainer_problem = {};
 };
-/// A new connection to the coordinator was established.
+/// A new connection to the coordinator was established, or has turned out to be of the other kind.
 struct Connected {
   bool is_far = false;  ///< see core/base/far_timers.hpp
 };

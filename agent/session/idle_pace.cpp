@@ -24,11 +24,13 @@ Duration IdlePace::speak(Instant now) {
   return interval();
 }
 
+std::uint16_t IdlePace::quiet_s() const {
+  return static_cast<std::uint16_t>(std::chrono::ceil<std::chrono::seconds>(interval()).count());
+}
+
 void IdlePace::lose_connection(Instant now) {
   // A coordinator that answers later was away.
-  constexpr Duration kReturnsAtOnce = std::chrono::seconds(15);
-  if (now < std::exchange(may_fail_until_, Instant::min()))
-    blames_nat_until_ = now + kReturnsAtOnce;
+  if (now < std::exchange(may_fail_until_, Instant::min())) blames_nat_until_ = now + kAttemptMax;
 }
 
 }  // namespace signet

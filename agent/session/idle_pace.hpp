@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 
 #include "core/base/time.hpp"
 
@@ -21,8 +22,10 @@ class IdlePace {
   bool is_far() const { return is_far_; }
   void set_far(bool is_far) { is_far_ = is_far; }
   Duration interval() const;
+  /// The interval for Heartbeat::quiet_s.
+  std::uint16_t quiet_s() const;
 
-  /// The coordinator has no run, and allows a silence of `allowed`.
+  /// The coordinator has nothing to do for this board, and allows a silence of `allowed`.
   void begin(Instant now, Duration allowed);
   /// A heartbeat or a hello is sent. Returns interval().
   Duration speak(Instant now);

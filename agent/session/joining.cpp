@@ -13,15 +13,17 @@ constexpr Duration kHelloLongest = std::chrono::seconds(30);
 // The wait for an answer grows, because a large welcome takes minutes on a slow link.
 constexpr Duration kAnswerLongest = std::chrono::minutes(15);
 // A hello follows after this number, because only its answer shows that the coordinator does not
-// hang.
+// hang. A far board asks once a day.
 constexpr unsigned kIdleHeartbeatsMax = 31;
+constexpr Duration kFarHelloEvery = std::chrono::days(1);
 // An agent gives up if its name is taken, after this number of refusals and this time. The
 // coordinator releases the name of a dead session earlier, and repeated messages or a network
 // outage must not shorten the time.
 constexpr unsigned kNameTakenMax = 12;
 constexpr Duration kNameTakenFor = std::chrono::minutes(1);
-// The same for a rejected key, which the coordinator may be about to accept.
-constexpr unsigned kDeniedMax = 4;
+// The same for a rejected key, which the coordinator may be about to accept. A far board pauses for
+// minutes after each denial.
+constexpr unsigned kDeniedMax = 4, kFarDeniedMax = 2;
 constexpr Duration kDeniedFor = std::chrono::minutes(1);
 
 }  // namespace
@@ -36,6 +38,8 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.software = identity_.software;
   hello.takes_models = identity_.takes_models;
   hello.far = idle_pace_.is_far();
+  hello.job_digests = identity_.jobs->digests();
+  hello.has_offers = has_offers_;
   // A relay may keep a connection open that no longer leads anywhere.
   if (!joined_ && now >= leaves_at_) {
     out_.add(Reconnect{});
@@ -45,10 +49,12 @@ void Joining::send_hello(Instant now, Hello hello) {
   leaves_at_ = std::min(leaves_at_, now + answer_wait_);
   out_.send(hello);
   idle_heartbeats_ = 0;
+  retry_at_ = kNever;
   const bool answered = !std::exchange(hello_open_, true);
   const bool refused = answered && !waiting_reason_.empty();
   no_run_ = no_run_ && answered;
-  const bool is_overdue = !joined_ && !no_run_ && hello_wait_ > 10 * kHelloFirst;
+  const bool is_overdue = !joined_ && !no_run_ && !is_denied_ &&
+                          hello_wait_ > (idle_pace_.is_far() ? 2 : 10) * kHelloFirst;
   const bool has_same_reason = std::exchange(overdue_reason_, waiting_reason_) == waiting_reason_;
   if (!is_overdue || !has_same_reason) overdue_hellos_ = 0;
   // The coordinator may be a laptop that is off for days, so only powers of two are logged.
@@ -63,6 +69,28 @@ void Joining::send_hello(Instant now, Hello hello) {
                   " s");
   postpone_hello(now);
   hello_wait_ = next_wait(hello_wait_, kHelloLongest);
+}
+
+/// TCP loses nothing, and each new connection gets a hello at once. A far board therefore waits
+/// long enough for an answer over any link, and then longer and longer.
+void Joining::postpone_hello(Instant now) {
+  const Duration far_wait = std::min(hello_wait_ * (kConnectMax / kHelloFirst), kFarHeartbeat);
+  next_hello_ = now + out_.jittered(idle_pace_.is_far() ? far_wait : hello_wait_);
+}
+
+void Joining::connect(Instant now, bool is_far) {
+  idle_pace_.lose_connection(now);
+  idle_pace_.set_far(is_far);
+  leaves_at_ = kNever;
+  is_denied_ = false;
+}
+
+const std::string* Joining::job_of(const Welcome& welcome) {
+  const std::string* known = identity_.jobs->find(welcome.job_digest);
+  if (welcome.job_digest != 0 && known == nullptr) return nullptr;
+  const std::string text = known != nullptr ? *known : welcome.job;
+  identity_.jobs->add(text);
+  return identity_.jobs->find(job_digest(text));
 }
 
 bool Joining::accept(const Welcome& welcome) {
@@ -85,9 +113,22 @@ void Joining::reconnect(const std::string& why) {
   out_.add(Reconnect{});
 }
 
+void Joining::stay_out(Instant now, DeclinedJob& declined) {
+  hello_open_ = no_run_ = false;
+  waiting_reason_.clear();
+  if (!may_be_quiet()) {
+    next_hello_ = now + out_.jittered(declined.take_hello_wait());
+    return;
+  }
+  idle_pace_.begin(now, kFarHeartbeat);
+  retry_at_ = declined.take_quiet_retry(now);
+  next_hello_ = std::min(retry_at_, now + IdlePace::kNear);
+}
+
 void Joining::wait_for_run(Instant now, Duration silence_allowed) {
   // A repeated answer must not postpone the heartbeat.
-  if (joined_ || is_idle()) return;
+  if (joined_ || (no_run_ && is_idle())) return;
+  retry_at_ = kNever;
   idle_pace_.begin(now, silence_allowed);
   // The first heartbeat follows soon: the refusal may have been the late answer to a vote.
   if (no_run_) next_hello_ = now + IdlePace::kNear;
@@ -101,13 +142,12 @@ void Joining::wait_for_run(Instant now, Duration silence_allowed) {
 bool Joining::send_idle_heartbeat(Instant now) {
   if (!is_idle()) return false;
   const Duration interval = idle_pace_.speak(now);
-  if (idle_heartbeats_++ >= kIdleHeartbeatsMax) return false;
+  const auto most = idle_pace_.is_far() ? kFarHelloEvery / interval : kIdleHeartbeatsMax;
+  if (std::cmp_greater_equal(idle_heartbeats_++, most) || now >= retry_at_) return false;
   Heartbeat heartbeat{{}, {}, Activity::Waiting};
-  if (interval > IdlePace::kNear)
-    heartbeat.quiet_s =
-        static_cast<std::uint16_t>(std::chrono::ceil<std::chrono::seconds>(interval).count());
-  out_.send(heartbeat);
-  next_hello_ = now + interval;
+  if (interval > IdlePace::kNear) heartbeat.quiet_s = idle_pace_.quiet_s();
+  out_.send(may_be_quiet() ? empty_heartbeat() : heartbeat);
+  next_hello_ = std::min(retry_at_, now + interval);
   return true;
 }
 
@@ -122,9 +162,11 @@ bool Joining::name_taken(Instant now, const std::string& why) {
 }
 
 bool Joining::key_denied(Instant now) {
-  waiting_reason_ = "key rejected";
+  is_denied_ = true;
+  no_run_ = false;
   denied_.add(now);
-  return denied_.reached(kDeniedMax, now - kDeniedFor);
+  return !identity_.stays &&
+         denied_.reached(idle_pace_.is_far() ? kFarDeniedMax : kDeniedMax, now - kDeniedFor);
 }
 
 }  // namespace signet

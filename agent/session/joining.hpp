@@ -1,10 +1,13 @@
 #pragma once
 
+#include <memory>
 #include <string>
 #include <utility>
 
+#include "agent/session/declined_job.hpp"
 #include "agent/session/disclosure.hpp"
 #include "agent/session/idle_pace.hpp"
+#include "agent/session/job_texts.hpp"
 #include "agent/session/session_outbox.hpp"
 
 namespace signet {
@@ -20,6 +23,9 @@ class Joining {
     bool needs_privacy = false;     ///< the board refuses jobs without privacy
     bool takes_models = false;      ///< see Hello
     bool is_far = false;            ///< until the next connection
+    bool stays = false;             ///< for further runs, and so also while its key is denied
+    /// Shared by the sessions of an agent.
+    std::shared_ptr<JobTexts> jobs = std::make_shared<JobTexts>();
   };
 
   Joining(SessionOutbox& out, Identity identity, Instant now)
@@ -52,6 +58,12 @@ class Joining {
     leaves_at_ = kNever;
     answer_wait_ = kAnswerFirst;
   }
+  /// A new connection was established, which gets its own time for an answer.
+  void connect(Instant now, bool is_far);
+  void note_release(std::uint16_t job_version) { coordinator_version_ = job_version; }
+  /// The text of a welcome's job; null if it names one that the board no longer has.
+  const std::string* job_of(const Welcome& welcome);
+  void set_has_offers(bool has_offers) { has_offers_ = has_offers; }
   /// Returns true for the first welcome since leave().
   bool accept(const Welcome& welcome);
   /// The welcome that answers a mere report of new data changes nothing.
@@ -61,26 +73,25 @@ class Joining {
   /// Returns to the state before the welcome.
   void leave();
   void reconnect(const std::string& why);
-  void postpone_hello(Instant now) { next_hello_ = now + out_.jittered(hello_wait_); }
+  void postpone_hello(Instant now);
   /// The coordinator has a run that this agent stays out of.
-  void stay_out(Instant now, Duration hello_wait) {
-    hello_open_ = no_run_ = false;
-    waiting_reason_.clear();
-    next_hello_ = now + out_.jittered(hello_wait);
-  }
+  void stay_out(Instant now, DeclinedJob& declined);
   /// The coordinator has answered that it has no run. It is ignored after a welcome.
   void wait_for_run(Instant now, Duration silence_allowed);
-  void set_far(bool is_far) { idle_pace_.set_far(is_far); }
+  IdlePace& idle_pace() { return idle_pace_; }
   void lose_connection(Instant now) { idle_pace_.lose_connection(now); }
   bool waits_for_run() const { return no_run_; }
-  /// True if that was the answer to the last hello.
-  bool is_idle() const { return no_run_ && !hello_open_; }
+  /// True if that was the answer to the last hello, or if a far board stays out of the run.
+  bool is_idle() const { return (no_run_ || retry_at_ != kNever) && !hello_open_; }
   /// Replaces most hellos of an idle agent by heartbeats, which are shorter and get no answer.
   /// Returns false if a hello is due.
   bool send_idle_heartbeat(Instant now);
   // Both count a refusal, and return true if the agent should give up.
   bool name_taken(Instant now, const std::string& why);
   bool key_denied(Instant now);
+  /// True if the key was denied since the last connection.
+  bool is_denied() const { return is_denied_; }
+  unsigned denials() const { return denied_.count; }
 
  private:
   static constexpr Duration kHelloFirst = std::chrono::milliseconds(200);
@@ -97,6 +108,10 @@ class Joining {
     }
   };
 
+  bool may_be_quiet() const {
+    return idle_pace_.is_far() && coordinator_version_ >= kJobVersionQuiet;
+  }
+
   SessionOutbox& out_;
   Identity identity_;
   std::string name_;
@@ -105,6 +120,9 @@ class Joining {
   bool hello_open_ = false;       // the last hello was not answered yet
   bool no_run_ = false;           // the last answer was that the coordinator has no run
   unsigned idle_heartbeats_ = 0;  // since the last hello
+  bool has_offers_ = false, is_denied_ = false;
+  std::uint16_t coordinator_version_ = 0;
+  Instant retry_at_ = kNever;  // of the declined job, while a far board stays out quietly
   IdlePace idle_pace_;
   Instant next_hello_;
   Duration hello_wait_ = kHelloFirst;

@@ -90,6 +90,7 @@ class EventLoop {
   void advance();
   void perform(const SendTo& action) { port_.send(action); }
   void perform(const Note& note);
+  void perform(const HangUp& action) { service_.transport().hang_up(action.peer); }
   void perform(const OpenRun& action);
   void perform(const BeginSizing& action);
   void perform(const CompleteRun& action);

@@ -92,6 +92,8 @@ ExitCode Server::run(std::unique_ptr<LongStart> start) {
   // A timer may start a run before the boards have connected again.
   for (const std::string& board : service_.models().deployments().boards_heard_last())
     service_.connections().expect(steady_now(), board);
+  for (const auto& [name, board] : service_.models().deployments().record().boards)
+    if (board.is_far) service_.connections().expect_far(name);
   service_.connections().wake(steady_now());
   restore_unfinished();
   runs_.show_last_run();

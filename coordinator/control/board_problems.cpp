@@ -41,16 +41,11 @@ class Search {
     return connection != nullptr && connection->is_connected(facts_.now) ? connection : nullptr;
   }
 
-  /// It has not had the time to return since the coordinator started or woke. A near board that
-  /// was off during the last run has had that time.
+  /// A near board that was off during the last run has had its time to return.
   bool is_reconnecting(const std::string& board, const JobBoard& member) const {
-    const Connection* connection = facts_.connections.find(board);
-    if (connection != nullptr && connection->peer.empty() && connection->is_returning(facts_.now) &&
-        member.last.attendance.absence != Absence::Off)
-      return true;
-    const auto& boards = facts_.deployments.record().boards;
-    return connection_of(board) == nullptr && boards.contains(board) && boards.at(board).is_far &&
-           facts_.connections.may_return(board, facts_.now);
+    return facts_.connections.may_return(board, facts_.now) &&
+           (facts_.connections.find(board)->is_far ||
+            member.last.attendance.absence != Absence::Off);
   }
 
   void add(Problem kind, const std::string& board, const std::string& detail = "",

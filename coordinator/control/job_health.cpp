@@ -72,7 +72,8 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
         problem_of_run(*bad, listed_run(facts, name, *bad), facts.deployments, boards));
   // Only the wait of a first run has no end.
   if (!job.has_trained() && waiting != nullptr)
-    problems.push_back(problem_of_wait(*waiting, facts.time - waiting->time));
+    problems.push_back(problem_of_wait(*waiting, facts.time - waiting->time,
+                                       facts.connections.awaits_returns(facts.now)));
   if (facts.disk_is_full || (facts.status.job == name && !facts.status.problem.empty()))
     problems.push_back({Problem::CannotSave,
                         facts.disk_is_full ? "the coordinator's disk is full"

@@ -499,11 +499,11 @@ JobProblem problem_of_run(const JudgedRun& judged, const RunResult& run,
           .command = std::move(command)};
 }
 
-JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s) {
+JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s, bool awaits_returns) {
   constexpr std::int64_t kUsualWaitS = 60;
   JobProblem problem{.kind = Problem::WaitsForBoards,
                      .text = "run " + run.id + " waits for boards",
-                     .needs_action = waited_s >= kUsualWaitS};
+                     .needs_action = waited_s >= kUsualWaitS && !awaits_returns};
   if (!problem.needs_action) return problem;
   problem.remedy =
       "Connect the boards that round.agents asks for, or stop the run and start it with --agents "

@@ -30,7 +30,7 @@ JobProblem problem_of_run(const JudgedRun& judged, const RunResult& run,
 
 /// The problem of a first `run` that has waited for its boards for `waited_s`. It needs no action
 /// at first, because even connected boards take a while to join.
-JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s);
+JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s, bool awaits_returns);
 
 /// Replaces the remedies that lead to a new run, because the run with this `id` is one.
 void refer_to_open_run(const std::string& id, std::vector<JobProblem>& problems);

@@ -12,6 +12,7 @@
 #include "coordinator/runs/run_offer.hpp"
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/model/file/safetensors.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/dated_name.hpp"
 #include "core/platform/files/disk_use.hpp"
@@ -161,9 +162,12 @@ void ModelServer::send_chunk(const SendChunk& chunk) {
   auto data = read_file_part(path_of(*chunk.offer), chunk.offset, chunk.bytes);
   if (!data && std::exchange(unreadable_offer_, offer.id) != offer.id)
     log_warning("the model of run {} cannot be sent: {}", offer.run_name, data.error().message);
+  // The board has usually trained the parameters itself, and needs no more than the header.
+  if (const auto header = data && chunk.offset == 0 ? header_bytes(*data) : std::nullopt)
+    data->resize(*header);
   // An empty chunk tells the board that the file is cut off.
   send(chunk.peer, ModelChunk{offer.id, chunk.offset, data ? *std::move(data) : Bytes(),
-                              chunk.offset == 0 ? chunk.offer->job_text : ""});
+                              chunk.has_job_text ? chunk.offer->job_text : ""});
 }
 
 void ModelServer::send(const PeerId& peer, const ModelMessage& message) {

@@ -69,10 +69,7 @@ void Operators::add_fleet(StatusAnswer& status, Instant now) const {
     status.continued = run->continued;
     if (status.serving && status.state >= RunStatus::Done) status.judged = run->judged;
   }
-  status.awaits_reconnections |=
-      std::ranges::any_of(models_.connections().by_name(), [now](const auto& board) {
-        return board.second.peer.empty() && board.second.is_returning(now);
-      });
+  status.awaits_reconnections |= models_.connections().awaits_returns(now);
   status.retired_jobs.clear();
   for (const auto& [job, schedule] : models_.deployments().record().schedules)
     if (schedule.is_retired) status.retired_jobs.push_back(job);
@@ -107,7 +104,7 @@ std::optional<std::string> Operators::answer_to(std::string_view question, RunVi
   }
   if (const auto request = read_alarm_request(question))
     return *request ? answer_on_alarms(**request) : order_failed(request->error());
-  if (is_page_question(question)) return page_answer(page_links_);
+  if (is_page_question(question)) return page_answer(page_links_());
   if (const auto first = rounds_question(question)) {
     const auto rows = view.rounds(RoundId{*first});
     return rows ? rounds_answer(*rows) : rounds_failed(rows.error());

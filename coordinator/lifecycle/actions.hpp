@@ -20,6 +20,10 @@ struct OpenRun {
   bool ordered = false;      ///< an operator waits for the answer
   std::vector<std::uint64_t> others = {};
 };
+/// Close a connection that a board has replaced.
+struct HangUp {
+  PeerId peer;
+};
 /// Close the agents' connections, so that they say hello at once.
 struct BeginSizing {};
 /// Open the run with this job. Answer with completed() or fail().
@@ -61,7 +65,7 @@ struct RunClosed {
   bool retries = false;
 };
 using LifecycleAction =
-    std::variant<SendTo, Note, OpenRun, BeginSizing, CompleteRun, BeginTraining, TellRun,
+    std::variant<SendTo, Note, HangUp, OpenRun, BeginSizing, CompleteRun, BeginTraining, TellRun,
                  SaveFailure, ReleaseRun, OfferModel, SaveUnfinished, RunClosed>;
 
 }  // namespace signet

@@ -21,12 +21,24 @@ const Connection* Connections::find(const std::string& name) const {
   return found == by_name_.end() ? nullptr : &found->second;
 }
 
-// The coordinator cannot tell when within the silence the board has lost its connection.
+bool Connections::may_return(const Connection& connection, Instant now) const {
+  if (connection.is_connected(now)) return false;
+  const bool was_heard = !connection.peer.empty();
+  if (!connection.is_far)
+    return was_heard ? now < awake_since_ + Connection::kReturnTime : connection.is_returning(now);
+  // The coordinator cannot tell when within the silence the board has lost its connection.
+  return now < awake_since_ + kFarReturn ||
+         (was_heard && now < connection.heard + connection.silence() + kFarReturn);
+}
+
 bool Connections::may_return(const std::string& name, Instant now) const {
   const Connection* connection = find(name);
-  const bool was_heard = connection != nullptr && !connection->peer.empty();
-  return now < awake_since_ + kFarReturn ||
-         (was_heard && now < connection->heard + connection->silence + kFarReturn);
+  return connection != nullptr && may_return(*connection, now);
+}
+
+bool Connections::awaits_returns(Instant now) const {
+  return std::ranges::any_of(by_name_,
+                             [&](const Entry& board) { return may_return(board.second, now); });
 }
 
 Connections::Entry* Connections::note(Instant now, const PeerMessage& message, Duration taken_for) {
@@ -36,14 +48,12 @@ Connections::Entry* Connections::note(Instant now, const PeerMessage& message, D
   if (entry == nullptr) return nullptr;
   Connection& connection = entry->second;
   connection.heard = now;
-  if (const auto* heartbeat = std::get_if<Heartbeat>(&message.message)) {
-    constexpr Duration kMargin = std::chrono::seconds(45);
-    const std::chrono::seconds quiet(std::min(heartbeat->quiet_s, Connection::kQuietMaxS));
-    connection.silence = std::max(Connection::kSilence, quiet + kMargin);
-  }
+  if (const auto* heartbeat = std::get_if<Heartbeat>(&message.message))
+    connection.quiet = std::chrono::seconds(std::min(heartbeat->quiet_s, kQuietMaxS));
   const auto* goodbye = std::get_if<Goodbye>(&message.message);
   if (goodbye == nullptr) return entry;
   connection.idle = false;
+  connection.stays_out = goodbye->reason == GoodbyeReason::Declined;
   if (goodbye->reason == GoodbyeReason::Finished) {
     connection.returns_until = now + Connection::kReturnTime;
     if (connection.takes_offers) connection.stage = AgentStage::Fetching;
@@ -70,17 +80,48 @@ Connections::Entry* Connections::greet(Instant now, const PeerMessage& message, 
   Connection connection{message.peer, Connection::State::Open, now};
   connection.takes_offers = hello.takes_models && !refusal_of_release(hello, name);
   connection.since = now;
+  connection.is_far = hello.far;
   if (is_same && holder->state == Connection::State::Open) {
     connection.report_digest = holder->report_digest;
     connection.since = holder->since;
+    connection.quiet = holder->quiet;
+    if (hello.has_offers) connection.offers_digest = holder->offers_digest;
   }
+  displaced_.erase(message.peer);
   if (has_key && holder != nullptr) {
     connection.returns = holder->returns;
+    // The board compares this digest with its own before it requests anything.
+    if (holder->state == Connection::State::Dropped)
+      connection.report_digest = holder->report_digest;
     if (!is_same && holder->is_open(now)) connection.returns.note(now, holder->peer, message.peer);
+    if (!is_same && holder->state == Connection::State::Open &&
+        !connection.returns.is_shared(now)) {
+      // Long enough for a modem to wake, and for a round trip over any link.
+      displaced_[holder->peer] = now + kAttemptMax / 2;
+      to_ask_.push_back(holder->peer);
+    }
   }
   forget(name);
   names_[message.peer] = name;
   return &*by_name_.emplace(name, std::move(connection)).first;
+}
+
+std::vector<PeerId> Connections::take_dead(Instant now) {
+  std::vector<PeerId> dead;
+  std::erase_if(displaced_, [&](const auto& one) {
+    if (now >= one.second) dead.push_back(one.first);
+    return now >= one.second;
+  });
+  return dead;
+}
+
+bool Connections::note_second_board(Instant now, const PeerMessage& message) {
+  const auto holder = by_name_.find(message.name);
+  if (holder == by_name_.end() || !holder->second.is_open(now) ||
+      !holder->second.returns.is_shared(now))
+    return false;
+  holder->second.returns.note(now, holder->second.peer, message.peer);
+  return true;
 }
 
 /// Without keys, anybody can invent names.
@@ -98,6 +139,7 @@ void Connections::close(const PeerId& peer) {
 
 void Connections::drop_all(Instant now) {
   names_.clear();
+  displaced_.clear();
   for (auto& [name, connection] : by_name_) {
     if (connection.state != Connection::State::Open) continue;
     if (connection.is_open(now)) connection.returns_until = now + Connection::kReturnTime;

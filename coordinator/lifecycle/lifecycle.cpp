@@ -17,6 +17,11 @@ namespace {
 // A board may adapt the model of the last run for minutes.
 constexpr Duration kReturnWaitMax = std::chrono::minutes(10);
 
+bool is_idle_heartbeat(const PeerMessage& message) {
+  const auto* heartbeat = std::get_if<Heartbeat>(&message.message);
+  return heartbeat != nullptr && heartbeat->activity == Activity::Waiting;
+}
+
 }  // namespace
 
 std::optional<LifecycleAction> Lifecycle::next() {
@@ -28,6 +33,7 @@ std::optional<LifecycleAction> Lifecycle::next() {
 
 void Lifecycle::tick(Instant now) {
   const Duration passed = now - std::exchange(now_, now);
+  for (PeerId& peer : connections_.take_dead(now)) add(HangUp{std::move(peer)});
   if (phase_ == Phase::Idle) return open_next();
   if (phase_ == Phase::Training && machine_->finished()) phase_ = Phase::Finishing;
   if (sizing_) step_sizing(TimePassed{}, "");
@@ -46,6 +52,12 @@ bool Lifecycle::receive(Instant now, const CoordinatorEvent& event) {
       has_far_boards_ = has_far_boards_ || hello->far;
     // As in a run, an agent without a key waits until the holder of its name is silent.
     sender = connections_.note(now, *message, sizing_ ? job_->round.heartbeat * 5 / 2 : Duration());
+    for (const PeerId& peer : connections_.take_displaced()) send(peer, hello_needed());
+    // No run needs to hear of a board that has declined it, and an answer would cost bytes.
+    if (is_idle_heartbeat(*message) &&
+        (sender != nullptr ? sender->second.stays_out
+                           : !job_ && connections_.note_second_board(now, *message)))
+      return false;
   } else if (const auto* gone = std::get_if<PeerGone>(&event)) {
     connections_.close(gone->peer);
     sender = connections_.sender(gone->peer, "");
@@ -75,9 +87,7 @@ bool Lifecycle::receive(Instant now, const CoordinatorEvent& event) {
 void Lifecycle::answer_without_run(const PeerMessage& message, Connection* sender) {
   if (const auto* hello = std::get_if<Hello>(&message.message))
     return answer_idle_hello(message, *hello, sender);
-  const auto* heartbeat = std::get_if<Heartbeat>(&message.message);
-  const bool is_idle = sender != nullptr && sender->idle && heartbeat != nullptr &&
-                       heartbeat->activity == Activity::Waiting;
+  const bool is_idle = sender != nullptr && sender->idle && is_idle_heartbeat(message);
   if (!is_idle && !std::holds_alternative<Goodbye>(message.message))
     send(message.peer, hello_needed());
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/digest.hpp"
 #include "core/base/text.hpp"
 #include "core/wire/codec.hpp"
 
@@ -48,25 +49,27 @@ bool OfferServer::take_report(Instant now, Connections::Entry& sender, ModelRepo
   const std::vector<ModelOffer> before = deployments_.offers_for(board);
   const bool needs_marks = desk_ != nullptr && desk_->report(board, report);
   const bool changed = deployments_.report(board, std::move(report.models), report.budget);
+  // An agent whose run has ended repeats its report: a near one every second, a far one at least
+  // once a minute. While it waits for a model, it needs an answer.
+  const bool asks = report.stage == AgentStage::Fetching && connection.stage == report.stage &&
+                    connection.report_digest == report.digest;
   connection.report_digest = report.digest;
   connection.stage = report.stage;
-  // An agent whose run has ended sends a report every second.
-  if (report.stage != AgentStage::Staying) connection.returns_until = now + Connection::kReturnTime;
-  if (report.stage == AgentStage::Fetching || needs_marks ||
-      deployments_.offers_for(board) != before)
-    send_offers(sender);
+  const bool is_quiet = connection.is_far && report.stage == AgentStage::Deciding;
+  if (report.stage != AgentStage::Staying)
+    connection.returns_until = now + (is_quiet ? Connection::kSilence : Connection::kReturnTime);
+  if (asks || needs_marks || deployments_.offers_for(board) != before) send_offers(sender, true);
   return changed;
 }
 
-/// After a restart of the coordinator, the boards that were connected count too.
 bool OfferServer::is_awaited(const Connections::Entry& board, const SavedOffer& offer,
                              Instant now) const {
   const auto& [name, connection] = board;
-  const bool is_there = connection.peer.empty()
-                            ? connection.is_returning(now)
-                            : connection.takes_offers && connection.is_connected(now);
   const auto known = deployments_.record().boards.find(name);
-  return is_there && known != deployments_.record().boards.end() &&
+  return (connection.is_connected(now) || connections_.may_return(name, now)) &&
+         known != deployments_.record().boards.end() &&
+         (connection.peer.empty() ? known->second.support == ModelSupport::Offers
+                                  : connection.takes_offers) &&
          deployments_.applies(offer, name) &&
          std::ranges::count(known->second.models, offer.offer.id, &BoardModel::offer) == 0;
 }
@@ -86,11 +89,13 @@ bool OfferServer::awaits_a_board(const SavedOffer& offer, Instant now) {
 
 bool OfferServer::close_reviews(Instant now, std::int64_t time) {
   // A board may fetch and adapt a large model for many minutes.
-  constexpr std::int64_t kWaitMaxS = 3600;
+  constexpr std::chrono::seconds kWaitMax = std::chrono::hours(1);
+  const bool has_just_woken = now < connections_.awake_since() + kWaitMax;
   bool has_closed = false;
   for (const SavedOffer& saved : deployments_.record().offers) {
     if (saved.offer.review != OfferReview::Open ||
-        (time - saved.offer.made_s() < kWaitMaxS && awaits_a_board(saved, now)))
+        ((has_just_woken || time - saved.offer.made_s() < kWaitMax.count()) &&
+         awaits_a_board(saved, now)))
       continue;
     deployments_.note(saved.offer.job, ReviewClosed{});
     has_closed = true;
@@ -123,7 +128,7 @@ void OfferServer::note_outcome(const std::string& board, const BoardModel& model
 
 void OfferServer::send_chunk(const Connections::Entry& to, const ModelRequest& request) {
   // Only its report shows whether the board has a later model. The offers ask for the report.
-  if (to.second.report_digest == 0) return send_offers(to);
+  if (to.second.report_digest == 0) return send_offers(to, true);
   const SavedOffer* saved = deployments_.find(request.offer);
   if (saved == nullptr || request.offset >= saved->offer.bytes) return;
   if (!deployments_.applies(*saved, to.first)) return;
@@ -134,19 +139,24 @@ void OfferServer::send_chunk(const Connections::Entry& to, const ModelRequest& r
       request.bytes_max == 0 ? kChunkBytes : std::min<std::size_t>(request.bytes_max, kChunkBytes);
   actions_.emplace_back(
       SendChunk{to.second.peer, saved, request.offset,
-                static_cast<std::size_t>(std::min<std::uint64_t>(most, end - request.offset))});
+                static_cast<std::size_t>(std::min<std::uint64_t>(most, end - request.offset)),
+                request.offset == 0 && request.job_digest != job_digest(saved->job_text)});
 }
 
-void OfferServer::send_offers(const Connections::Entry& to) {
+void OfferServer::send_offers(const Connections::Entry& to, bool even_if_same) {
   const auto& [board, connection] = to;
   if (!connection.takes_offers || connection.state != Connection::State::Open) return;
-  ModelOffers offers{board, open_run_, connection.report_digest, deployments_.offers_for(board)};
+  ModelOffers offers{board, open_run_, 0, deployments_.offers_for(board)};
   for (const auto& [job, schedule] : deployments_.record().schedules)
     if (schedule.is_retired && offers.retired_jobs.size() < kOfferedJobsMax)
       offers.retired_jobs.push_back(job);
   if (const auto known = deployments_.record().boards.find(board);
       desk_ != nullptr && known != deployments_.record().boards.end() && known->second.knows_alarms)
     desk_->complete(offers);
+  // The board knows which report it has sent, so that is no change.
+  const bool is_new = connections_.note_offers(board, digest(encode_model_message(offers)) | 1U);
+  if (!is_new && !even_if_same) return;
+  offers.report_digest = connection.report_digest;
   actions_.emplace_back(SendOffers{connection.peer, std::move(offers)});
 }
 

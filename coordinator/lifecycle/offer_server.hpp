@@ -23,6 +23,7 @@ struct SendChunk {
   const SavedOffer* offer = nullptr;  ///< valid until the offers change
   std::uint64_t offset = 0;
   std::size_t bytes = 0;
+  bool has_job_text = false;
 };
 using OfferAction = std::variant<SendOffers, SendChunk, Note>;
 
@@ -46,7 +47,8 @@ class OfferServer {
   void take_alarms(Instant now, const PeerId& peer, const std::string& key_name, BoardAlarms alarms,
                    std::int64_t time);
 
-  /// Closes each review once the connected boards have decided, or after an hour.
+  /// Closes each review once the boards that are connected or may return have decided, or after
+  /// an hour in which the coordinator was awake.
   bool close_reviews(Instant now, std::int64_t time);
 
   /// The agents of this run stay after its end, until close_run().
@@ -66,7 +68,7 @@ class OfferServer {
   bool is_awaited(const Connections::Entry& board, const SavedOffer& offer, Instant now) const;
   bool awaits_a_board(const SavedOffer& offer, Instant now);
   void note_outcome(const std::string& board, const BoardModel& model);
-  void send_offers(const Connections::Entry& to);
+  void send_offers(const Connections::Entry& to, bool even_if_same = false);
   void send_chunk(const Connections::Entry& to, const ModelRequest& request);
 
   Connections& connections_;

@@ -11,6 +11,7 @@
 #include "coordinator/round/admission/agents_job.hpp"
 #include "coordinator/round/file_server.hpp"
 #include "core/base/error.hpp"
+#include "core/base/far_timers.hpp"
 #include "core/base/name.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
@@ -32,7 +33,7 @@ Refuse hello_needed() {
 
 Refuse no_run() {
   Refuse refusal{RefusalReason::NotBegun, "the coordinator has no run", {}};
-  refusal.quiet_max_s = Connection::kQuietMaxS;
+  refusal.quiet_max_s = kQuietMaxS;
   return refusal;
 }
 
@@ -96,8 +97,10 @@ void Sizing::receive(Instant now, const PeerMessage& event, const std::string& s
   if (board == boards_.end()) return out_.refuse(event.peer, hello_needed());
   if (const auto* request = std::get_if<FileRequest>(&event.message))
     return out_.send(event.peer, answer_file_request(job_, *request));
-  if (std::holds_alternative<Heartbeat>(event.message))
-    out_.send(event.peer, Heartbeat{{}, {}, board->second ? Activity::Waiting : Activity::Loading});
+  if (!std::holds_alternative<Heartbeat>(event.message)) return;
+  Heartbeat answer{{}, {}, board->second ? Activity::Waiting : Activity::Loading};
+  answer.quiet_s = kQuietMaxS;
+  out_.send(event.peer, answer);
 }
 
 void Sizing::ask_for_sizes(Instant now, const PeerMessage& event, const Hello& hello,
@@ -136,7 +139,7 @@ void Sizing::ask_for_sizes(Instant now, const PeerMessage& event, const Hello& h
                                 ? ""
                                 : " and the classes " + names_text(hello.sizes->classes)));
   Welcome welcome;
-  welcome.job = job_text_;
+  put_job(job_text_, hello.job_digests, welcome);
   welcome.name = key_name;
   welcome.serving = out_.serving();
   out_.send(peer, welcome);
@@ -163,7 +166,7 @@ void Sizing::check_boards(Instant now) {
   std::vector<std::string> silent;
   for (const auto& [name, sizes] : boards_)
     if (const Connection* one = connections_.find(name);
-        one == nullptr || now - one->heard >= job_.round.silence)
+        one == nullptr || now - one->heard >= job_.round.silence + with_wake_up(one->quiet))
       silent.push_back(name);
   for (const std::string& name : silent) lose(name);
 }

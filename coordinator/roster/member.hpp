@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "coordinator/roster/key_returns.hpp"
 #include "coordinator/roster/member_statistics.hpp"
@@ -75,6 +76,7 @@ class Member : public Voter {
   bool was_expected = false;
 
   // Its admission:
+  std::vector<std::uint64_t> job_digests;      ///< of its last hello
   std::optional<std::uint64_t> saved_samples;  ///< number in the state file; none if not saved
   Reason last_failure;    ///< error with which it left, if it could not continue
   bool declined = false;  ///< the job does not fit it, and it waits for another
@@ -115,6 +117,8 @@ class Member : public Voter {
 
   PeerId peer_;
   Instant last_heard_{};
+  Duration quiet_{};       // see Roster::set_quiet()
+  Instant silent_from_{};  // the limit of silence counts from then
   bool live_ = false, ready_ = false, known_ = false, lost_ = false, disconnected_ = false;
   bool awaited_ = false;
   std::optional<Answer> answer_;

@@ -1,6 +1,7 @@
 #include "coordinator/roster/roster.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/check.hpp"
 #include "core/base/name.hpp"
@@ -42,6 +43,7 @@ Result<Member*> Roster::join(const PeerId& peer, const std::string& name, Instan
   if (member.peer_ != peer) {  // whoever asked for the name before has it now, or is gone
     member.rival.claimed.reset();
     member.rival.contested = false;
+    member.quiet_ = {};
   }
   forget_peer(member);
   member.peer_ = peer;
@@ -51,7 +53,7 @@ Result<Member*> Roster::join(const PeerId& peer, const std::string& name, Instan
     message_received(member, now);
   } else {
     unready_.erase({member.last_heard_, &member});
-    member.last_heard_ = now;
+    member.last_heard_ = member.silent_from_ = now;
     update(member, [&] { member.live_ = true; });
     member.lost_ = false;
     by_silence_.emplace(now, &member);
@@ -107,12 +109,34 @@ void Roster::update(Member& member, Change change) {
   }
 }
 
-void Roster::message_received(Member& member, Instant now) {
+void Roster::count_silence_from(Member& member, Instant from) {
   // Reuses the node, without an allocation.
-  auto node = by_silence_.extract({member.last_heard_, &member});
+  auto node = by_silence_.extract({member.silent_from_, &member});
   SIGNET_CHECK(!node.empty(), "only live members are heard");
-  member.last_heard_ = node.value().first = now;
+  member.silent_from_ = node.value().first = from;
   by_silence_.insert(std::move(node));
+}
+
+void Roster::message_received(Member& member, Instant now) {
+  member.last_heard_ = now;
+  count_silence_from(member, now + member.quiet_);
+}
+
+void Roster::set_quiet(Member& member, Duration quiet) {
+  if (std::exchange(member.quiet_, quiet) == quiet) return;
+  has_quiet_ = true;
+  count_silence_from(member, member.last_heard_ + quiet);
+}
+
+void Roster::end_quiet(Instant from) {
+  if (!std::exchange(has_quiet_, false)) return;
+  for (auto& [name, member] : members_) {
+    if (!member.live_ || member.quiet_ == Duration::zero()) continue;
+    has_quiet_ = has_quiet_ || !member.ready_;
+    if (!member.ready_) continue;
+    member.quiet_ = {};
+    count_silence_from(member, from);
+  }
 }
 
 void Roster::forget_peer(const Member& member) {
@@ -131,7 +155,8 @@ void Roster::forget_unready() {
 
 void Roster::leave(Member& member) {
   forget_peer(member);
-  by_silence_.erase({member.last_heard_, &member});
+  by_silence_.erase({member.silent_from_, &member});
+  member.quiet_ = {};
   if (!member.known_) unready_.emplace(member.last_heard_, &member);
   update(member, [&] { member.live_ = member.ready_ = member.awaited_ = false; });
 }

@@ -61,6 +61,10 @@ class Roster {
   Member* find_name(std::string_view name);
   /// Records a message from `member`, which must be live.
   void message_received(Member& member, Instant now);
+  /// The silence after each further message of this live member may be longer by `quiet`.
+  void set_quiet(Member& member, Duration quiet);
+  /// Ends that for the members that are ready, which have until `from` to notice it.
+  void end_quiet(Instant from);
   void leave(Member& member);
   /// The connection of `peer` is closed. Its member may reconnect over another one.
   void disconnect(const PeerId& peer);
@@ -98,13 +102,14 @@ class Roster {
   const std::map<std::string, Member, std::less<>>& members() const { return members_; }
 
  private:
-  /// Sorted by the time of the last message.
+  /// Sorted by the start of their silence.
   using BySilence = std::set<std::pair<Instant, Member*>>;
 
   static bool takes_part(const Member& member) {
     return (member.live() && member.ready()) || member.answered();
   }
   std::vector<Voter*> participants_with(bool (Member::*holds)() const) const;
+  void count_silence_from(Member& member, Instant from);
   void forget_peer(const Member& member);
   void forget_unready();
   /// Calls `change`, which may set flags of the member, and updates all counts.
@@ -118,6 +123,7 @@ class Roster {
   BySilence unready_;                // members that have left and were never ready
   Participants participants_;
   std::size_t ready_ = 0, answered_ = 0, voted_ = 0, paused_ = 0, pausing_ = 0, missing_ = 0;
+  bool has_quiet_ = false;  // false if no member is quiet
   std::uint32_t next_id_ = 1;
 };
 

@@ -1,4 +1,5 @@
 // Joining and leaving: hello, heartbeat, catching up, goodbye.
+#include <algorithm>
 #include <bit>
 #include <utility>
 
@@ -79,6 +80,7 @@ void RoundMachine::join(Instant now, const PeerId& peer, const Hello& hello,
   if (phase_ == Phase::Voting) try_close(now);
   Member* member = admission_.admit(now, peer, claim);
   if (member == nullptr) return;
+  member->job_digests = hello.job_digests;
   // An agent that returns after the end is asked to confirm it like all others.
   if (phase_ == Phase::Finishing && roster_.live_count() > live_before && has_replica)
     end_.add_agent();
@@ -196,14 +198,21 @@ void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const FileReq
                      replica_.next_round()});
 }
 
-void RoundMachine::on_message(Instant /*now*/, const PeerId& peer, const Heartbeat& beat) {
+void RoundMachine::on_message(Instant now, const PeerId& peer, const Heartbeat& beat) {
   Member* member = roster_.find(peer);
   if (member == nullptr)
     return out_.refuse(peer, {RefusalReason::UnknownPeer, "unknown agent; send a hello first",
                               replica_.next_round()});
   const bool busy = beat.activity == Activity::Training || beat.activity == Activity::CatchingUp;
   member->board = {.busy = busy, .heat_c = beat.heat_c, .load = beat.load};
-  out_.send(peer, admission_.heartbeat_for(*member));
+  Heartbeat answer = admission_.heartbeat_for(*member);
+  // The run may wait for other boards for weeks, and tells this one when it goes on.
+  const bool stands_still = phase_ == Phase::Voting && member->answered() &&
+                            now - round_.opened >= std::chrono::minutes(1);
+  if (phase_ == Phase::Gathering || stands_still) answer.quiet_s = kQuietMaxS;
+  roster_.set_quiet(*member,
+                    with_wake_up(std::chrono::seconds(std::min(beat.quiet_s, answer.quiet_s))));
+  out_.send(peer, answer);
   // Repeats the end of the run until the agent confirms it, because it may have been lost.
   if (phase_ == Phase::Finishing) out_.send(peer, end_.goodbye(evaluations_.round_to_keep()));
 }

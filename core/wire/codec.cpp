@@ -78,13 +78,14 @@ Bytes header_of(const Hello& m) {
   const auto directions = vector_if_any(b, m.data.directions.entries);
   const auto direction_units = vector_if_any(b, m.data.directions.units);
   const auto empty_tenths = vector_if_any(b, m.data.empty_tenths);
+  const auto job_digests = vector_if_any(b, m.job_digests);
   const auto body = fb::CreateHello(
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
       m.data.lines_left_out, optional_of(m.data.held_out), magnitude, target_magnitude, m.late,
       m.job_version, sizes, m.data.row_interval_ms, m.takes_models, directions, direction_units,
       empty_tenths, m.data.only_recall, m.data.slow_rows,
-      static_cast<std::uint8_t>(m.data.left_out_percent), m.far);
+      static_cast<std::uint8_t>(m.data.left_out_percent), m.far, job_digests, m.has_offers);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -111,15 +112,16 @@ Bytes header_of(const Welcome& m) {
       target_mean, target_deviation, columns, classes, m.digest, m.holdout, tensors, m.omit_moments,
       m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full, units, m.adapt,
       m.serving, directions, direction_units, m.normalisation.gain, m.terms.secant, m.terms.step,
-      m.terms.reset.value, m.terms.by_tensor);
+      m.terms.reset.value, m.terms.by_tensor, m.job_digest, m.job_version);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
 Bytes header_of(const Refuse& m) {
   Builder b;
   const auto text = b.CreateString(m.text);
-  const auto body = fb::CreateRefuse(b, std::to_underlying(m.reason), text, m.round.value,
-                                     m.protocol_min, m.protocol_max, m.serving, m.quiet_max_s);
+  const auto body =
+      fb::CreateRefuse(b, std::to_underlying(m.reason), text, m.round.value, m.protocol_min,
+                       m.protocol_max, m.serving, m.quiet_max_s, m.job_version);
   return wrap<fb::Join>(b, fb::JoinBody::Refuse, body.Union(), fb::JoinIdentifier());
 }
 
@@ -201,6 +203,7 @@ Bytes header_of(const FileChunk& m) {
 }
 
 Bytes header_of(const Heartbeat& m) {
+  if (m.is_empty) return {};
   Builder b;
   const auto body =
       fb::CreateHeartbeat(b, m.run.value, m.round.value, static_cast<std::uint8_t>(m.activity),
@@ -349,6 +352,9 @@ Result<Message> read(const fb::Hello& t) {
     return sound.error();
   m.late = t.late();
   m.far = t.far();
+  m.job_digests = numbers_of(t.job_digests());
+  m.job_digests.resize(std::min(m.job_digests.size(), kJobDigestsMax));
+  m.has_offers = t.has_offers();
   if (t.sizes() != nullptr) {
     auto sizes = sizes_of(*t.sizes());
     if (!sizes) return sizes.error();
@@ -419,6 +425,8 @@ Result<Message> read(const fb::Welcome& t) {
   m.omit_moments = t.omit_moments();
   m.adapt = t.adapt();
   m.serving = t.serving();
+  m.job_digest = t.job_digest();
+  m.job_version = t.job_version();
   return Message{std::move(m)};
 }
 
@@ -431,7 +439,8 @@ Result<Message> read(const fb::Refuse& t) {
                         t.protocol_min(),
                         t.protocol_max(),
                         t.serving(),
-                        t.quiet_max_s()}};
+                        t.quiet_max_s(),
+                        t.job_version()}};
 }
 
 Result<Message> read(const fb::Vote& t) {
@@ -595,6 +604,7 @@ bool has_own_words(const AlignedHeader& header, std::size_t bytes) {
 }
 
 Result<Message> read_header(ByteView frame) {
+  if (frame.empty()) return Message{empty_heartbeat()};
   if (is_tensors_frame(frame)) {
     auto tensors = decode_tensors(frame);
     if (!tensors) return tensors.error();

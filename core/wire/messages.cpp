@@ -1,6 +1,10 @@
 #include "core/wire/messages.hpp"
 
+#include <algorithm>
 #include <array>
+
+#include "core/base/digest.hpp"
+#include "core/base/far_timers.hpp"
 
 namespace signet {
 
@@ -20,6 +24,25 @@ const char* to_string(RefusalReason reason) {
     case RefusalReason::NameMismatch: return "name mismatch";
   }
   return "?";
+}
+
+std::uint64_t job_digest(const std::string& text) {
+  return digest(view_bytes(text)) | 1U;
+}
+
+void put_job(const std::string& text, const std::vector<std::uint64_t>& known, Welcome& welcome) {
+  const std::uint64_t own = job_digest(text);
+  const bool is_known = std::ranges::count(known, own) > 0;
+  welcome.job = is_known ? "" : text;
+  welcome.job_digest = is_known ? own : 0;
+}
+
+Heartbeat empty_heartbeat() {
+  return {.run = {},
+          .round = {},
+          .activity = Activity::Waiting,
+          .quiet_s = kFarHeartbeat / std::chrono::seconds(1),
+          .is_empty = true};
 }
 
 const char* kind_of(const Message& message) {

@@ -3,6 +3,7 @@
 // each frame that arrives.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -104,6 +105,19 @@ struct VoteTerms {
 inline constexpr std::uint16_t kJobVersion = 11, kJobVersionOldest = 10;
 inline constexpr const char* kReleaseOldest = "0.12";  ///< the one that sends kJobVersionOldest
 
+/// From this version on, a coordinator takes empty heartbeats, also from a board that has declined
+/// its run.
+inline constexpr std::uint16_t kJobVersionQuiet = 11;
+
+/// The most seconds that Heartbeat::quiet_s may announce: less than the idle time of TCP
+/// keep-alive.
+inline constexpr std::uint16_t kQuietMaxS = 290;
+
+/// Limit of Hello::job_digests: two jobs, each with and without its sizes.
+inline constexpr std::size_t kJobDigestsMax = 4;
+/// Never 0.
+std::uint64_t job_digest(const std::string& text);
+
 struct Hello {
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
   std::string name, software;  ///< name "": the coordinator knows it by the agent's key
@@ -116,8 +130,10 @@ struct Hello {
   std::uint16_t job_version = kJobVersion;
   /// The answer to a job with open sizes; `ready` is false then.
   std::optional<DataSizes> sizes = {};
-  bool takes_models = false;  ///< see model_messages.hpp
-  bool far = false;           ///< see core/base/far_timers.hpp
+  bool takes_models = false;                    ///< see model_messages.hpp
+  bool far = false;                             ///< see core/base/far_timers.hpp
+  std::vector<std::uint64_t> job_digests = {};  ///< of the texts that need not be sent
+  bool has_offers = false;  ///< over this connection, so that only changed ones need to be sent
 };
 
 struct Welcome {
@@ -138,15 +154,21 @@ struct Welcome {
   bool omit_moments = false;  ///< this run does not use the means and variances of a summary
   bool adapt = false;         ///< training.adapt, which `job` lacks
   bool serving = false;       ///< further runs follow, so an agent that the job does not fit stays
+  std::uint64_t job_digest = 0;  ///< if not 0, one of Hello::job_digests, in place of `job`
+  std::uint16_t job_version = kJobVersion;  ///< of the coordinator
 };
+
+/// Gives `welcome` the text of its job, or only the digest if that is among the `known` ones.
+void put_job(const std::string& text, const std::vector<std::uint64_t>& known, Welcome& welcome);
 
 struct Refuse {
   RefusalReason reason = RefusalReason::Malformed;
   std::string text;
   RoundId round;
   std::uint16_t protocol_min = kProtocolOldest, protocol_max = kProtocol;
-  bool serving = false;           ///< as in Welcome
-  std::uint16_t quiet_max_s = 0;  ///< without a run: the limit of Heartbeat::quiet_s
+  bool serving = false;                     ///< as in Welcome
+  std::uint16_t quiet_max_s = 0;            ///< without a run: the limit of Heartbeat::quiet_s
+  std::uint16_t job_version = kJobVersion;  ///< as in Welcome
 };
 
 /// What an agent's carry is made of, so that the coordinator notices when it was lost.
@@ -253,8 +275,14 @@ struct Heartbeat {
   bool vote_received = false;
   std::optional<float> heat_c = {};  ///< temperature of the board in degrees Celsius
   std::optional<float> load = {};    ///< share of the board's processors in use, 0 to 1
-  std::uint16_t quiet_s = 0;         ///< until the next message of an idle agent; 0: less than 30 s
+  /// The seconds until a far agent's next heartbeat; 0: the usual time. From the coordinator: the
+  /// most that the agent may announce, because nothing is about to happen in the run.
+  std::uint16_t quiet_s = 0;
+  bool is_empty = false;  ///< see empty_heartbeat()
 };
+
+/// The heartbeat of a far board outside a run, which travels as an empty frame.
+Heartbeat empty_heartbeat();
 
 struct Goodbye {
   RunId run;

@@ -50,7 +50,7 @@ Body body_of(Builder& b, const BoardAlarms& m) {
 
 Body body_of(Builder& b, const ModelRequest& m) {
   return {fb::ModelsBody::ModelRequest,
-          fb::CreateModelRequest(b, m.offer, m.offset, m.bytes_max).Union()};
+          fb::CreateModelRequest(b, m.offer, m.offset, m.bytes_max, m.job_digest).Union()};
 }
 
 Body body_of(Builder& b, const ModelChunk& m) {
@@ -273,7 +273,7 @@ Result<ModelMessage> decode_model_message(ByteView frame) {
   if (root == nullptr) return invalid("invalid FlatBuffers data");
   if (const auto* t = root->body_as_ModelOffers()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_ModelRequest())
-    return ModelMessage{ModelRequest{t->offer(), t->offset(), t->bytes_max()}};
+    return ModelMessage{ModelRequest{t->offer(), t->offset(), t->bytes_max(), t->job_digest()}};
   if (const auto* t = root->body_as_ModelChunk()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_ModelReport()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_BoardAlarms()) return model_codec_detail::read(*t);

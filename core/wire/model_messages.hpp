@@ -72,7 +72,8 @@ struct ModelOffers {
 
 struct ModelRequest {
   std::uint64_t offer = 0, offset = 0;
-  std::uint32_t bytes_max = 0;  ///< 0: kChunkBytes
+  std::uint32_t bytes_max = 0;   ///< 0: kChunkBytes
+  std::uint64_t job_digest = 0;  ///< at offset 0: of a text that the agent has
 
   bool operator==(const ModelRequest&) const = default;
 };
@@ -80,7 +81,7 @@ struct ModelRequest {
 struct ModelChunk {
   std::uint64_t offer = 0, offset = 0;
   Bytes data = {};            ///< at most kChunkBytes
-  std::string job_text = {};  ///< only at offset 0
+  std::string job_text = {};  ///< only at offset 0, and only if the request has not named it
 
   bool operator==(const ModelChunk&) const = default;
 };

@@ -3,7 +3,8 @@ signet_add_tests(agent_session
   SOURCES session/catch_up_test.cpp session/disclosure_test.cpp session/ending_test.cpp session/far_board_test.cpp session/holdout_test.cpp session/identity_test.cpp session/joining_test.cpp session/new_data_test.cpp session/missed_updates_test.cpp
           session/pausing_test.cpp session/random_events_test.cpp session/rounds_test.cpp session/slow_link_test.cpp
           session/next_run_test.cpp session/preparation_test.cpp session/sync_states_test.cpp session/tensor_exchange_test.cpp
-  LINK signet::agent_session)
+          session/month_test.cpp
+  LINK signet::agent_session signet::platform)
 signet_add_tests(agent_privacy
   SOURCES privacy/audit_test.cpp privacy/budget_test.cpp privacy/causes_test.cpp privacy/clipping_test.cpp privacy/messages_test.cpp
   LINK signet::agent_privacy signet::agent_session signet::board_data signet::platform)

@@ -19,7 +19,7 @@ signet_add_tests(life PROGRAM round SOURCES lifecycle/sizing_test.cpp LINK signe
 signet_add_tests(roster PROGRAM round SOURCES roster/member_statistics_test.cpp roster/roster_test.cpp LINK signet::round)
 signet_add_tests(round
   SOURCES round/attendance_test.cpp round/awaited_boards_test.cpp round/catch_up_server_test.cpp round/closing_test.cpp round/data_terms_test.cpp
-          round/ending_test.cpp round/expected_agents_test.cpp round/holdout_result_test.cpp
+          round/ending_test.cpp round/expected_agents_test.cpp round/far_boards_test.cpp round/holdout_result_test.cpp
           round/early_end_test.cpp round/holdout_test.cpp round/identity_test.cpp
           round/joining_test.cpp round/publishing_test.cpp round/pausing_test.cpp round/restart_test.cpp round/returning_test.cpp round/smoothness_test.cpp
           round/member_marks_test.cpp round/round_closing_test.cpp round/trainer_smoothness_test.cpp

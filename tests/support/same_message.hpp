@@ -13,19 +13,19 @@ namespace signet::test {
 // what follows.
 inline auto fields_of(const Hello& m) {
   const auto& [low, high, name, software, run, round, digest, ready, data, late, job_version, sizes,
-               takes_models, far] = m;
+               takes_models, far, job_digests, has_offers] = m;
   return std::tie(low, high, name, software, run, round, digest, ready, data, late, job_version,
-                  sizes, takes_models, far);
+                  sizes, takes_models, far, job_digests, has_offers);
 }
 inline auto fields_of(const Welcome& m) {
   const auto& [protocol, agent, run, job, begun, round, normalisation, name, digest, holdout, terms,
-               tensors, moments, adapt, serving] = m;
+               tensors, moments, adapt, serving, job_digest, job_version] = m;
   return std::tie(protocol, agent, run, job, begun, round, normalisation, name, digest, holdout,
-                  terms, tensors, moments, adapt, serving);
+                  terms, tensors, moments, adapt, serving, job_digest, job_version);
 }
 inline auto fields_of(const Refuse& m) {
-  const auto& [reason, text, round, low, high, serving, quiet_max] = m;
-  return std::tie(reason, text, round, low, high, serving, quiet_max);
+  const auto& [reason, text, round, low, high, serving, quiet_max, job_version] = m;
+  return std::tie(reason, text, round, low, high, serving, quiet_max, job_version);
 }
 inline auto fields_of(const Vote& m) {
   const auto& [run, round, digest, local, cross, loss, samples, abstention, reason, signs, plane,
@@ -64,8 +64,8 @@ inline auto fields_of(const FileChunk& m) {
   return std::tie(digest, chunk, chunks, data, skip, rest);
 }
 inline auto fields_of(const Heartbeat& m) {
-  const auto& [run, round, activity, vote_received, heat, load, quiet] = m;
-  return std::tie(run, round, activity, vote_received, heat, load, quiet);
+  const auto& [run, round, activity, vote_received, heat, load, quiet, is_empty] = m;
+  return std::tie(run, round, activity, vote_received, heat, load, quiet, is_empty);
 }
 inline auto fields_of(const Goodbye& m) {
   const auto& [run, reason, text, round, digest, sent, received, best, hindrance] = m;

@@ -17,4 +17,6 @@ target_compile_definitions(test_system PRIVATE SIGNET_EMULATED=$<BOOL:${signet_e
 if(NOT CMAKE_CROSSCOMPILING)
   signet_add_script("system: a board with a plain token finds its coordinator at a new address" new_address_test.py
     $<TARGET_FILE_DIR:signet> $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> SLOW)
+  signet_add_script("system: boards connect through tunnels, and again after a new join" links_test.py
+    $<TARGET_FILE_DIR:signet> $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> SLOW)
 endif()

@@ -264,7 +264,7 @@ Welcome Admission::welcome_for(const Member& member) const {
   Welcome welcome;
   welcome.agent = member.id;
   welcome.run = run_.id;
-  welcome.job = job_text_;
+  put_job(job_text_, member.job_digests, welcome);
   welcome.begun = run_.phase != RunPhase::Gathering;
   welcome.round = run_.replica.next_round();
   welcome.holdout = run_.job.evaluate.holdout.value_or(0);

@@ -70,17 +70,46 @@ TEST_CASE("a board that waits for the others decides again, without a second dow
   CHECK(fetch(restarted) == 5);
 }
 
-TEST_CASE("a failed offer is fetched again after growing waits", "[agent][offers]") {
+TEST_CASE("a damaged file is fetched again after waits that grow to a day", "[agent][offers]") {
+  OfferClient client;
+  client.set_offers({offer_of(5)});
+  int downloads = 0;
+  for (Instant now = kStart; now < kStart + std::chrono::days(30); now = client.due()) {
+    REQUIRE(fetch(client, now) == 5);
+    ++downloads;
+    client.fail(now, "damaged", true);
+  }
+  CHECK(downloads == 46);
+}
+
+TEST_CASE("a board names the job text of its last offer, and does not get it again",
+          "[agent][offers]") {
+  OfferClient client;
+  for (const std::uint64_t id : {5U, 6U}) {
+    client.set_offers({offer_of(id)});
+    CHECK((client.next_request(kStart).value().job_digest == job_digest("text")) == (id == 6));
+    client.add_chunk(kStart, {id, 0, Bytes(4), id == 5 ? "text" : ""});
+    CHECK(client.take_fetched().value().job_text == "text");
+    decline(client, id);
+  }
+}
+
+TEST_CASE("a failed offer is considered again after growing waits, without a download",
+          "[agent][offers]") {
   OfferClient client;
   client.set_offers({offer_of(5)});
   Instant now = kStart;
+  REQUIRE(fetch(client, now) == 5);
   for (const int wait : {0, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024, 2048, 3600, 3600}) {
-    REQUIRE(fetch(client, now) == 5);
     client.fail(now, "full");
     CHECK(client.due() == now + seconds(wait));
     CHECK(client.fetches(now) == (wait == 0));
     now = client.due();
+    CHECK_FALSE(client.next_request(now));
+    REQUIRE(client.take_fetched().value().file->size() == 4);
   }
+  client.fail(now, "full");
+  now = client.due();
   CHECK((client.failures() == std::vector<BoardModel>{{"room", 5, OfferOutcome::Failed, "full"}}));
   client.set_offers({offer_of(5), offer_of(6)});
   CHECK(fetch(client, now - seconds(1)) == 6);

@@ -40,6 +40,7 @@ struct IdleBoard : SessionFixture {
       CHECK(silence <= announced);
       const auto* heartbeat = last_sent<Heartbeat>();
       announced = std::chrono::seconds(std::max(30, heartbeat != nullptr ? heartbeat->quiet_s : 0));
+      if (heartbeat != nullptr) CHECK(heartbeat->is_empty == is_far);
       if (heartbeat == nullptr) answer_hello();
     }
     return silence;

@@ -391,6 +391,9 @@ TEST_CASE("a far board is not missing before its next attempt is due", "[deploym
   GoodFleet fleet;
   CHECK(fleet.hello("a", {.is_far = true}, true));
   CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
+  Hello hello;
+  hello.far = true;
+  fleet.connections.note(fleet.now, {"a", hello, "a"}, {});
   Duration patience = kFarReturn;
   SECTION("it has lost its connection") {
     patience += Connection::kSilence;
@@ -401,6 +404,7 @@ TEST_CASE("a far board is not missing before its next attempt is due", "[deploym
   }
   SECTION("the coordinator has restarted") {
     fleet.connections = {};
+    fleet.connections.expect_far("a");
     fleet.connections.wake(fleet.now);
   }
   fleet.connections.close("a");

@@ -31,6 +31,7 @@ struct Fleet {
   Deployments deployments;
   Lifecycle life{connections, deployments, true, now};
   std::vector<std::pair<PeerId, Message>> sent;  ///< in the last step
+  std::vector<PeerId> hung_up;
   std::string log;
   std::optional<Result<Job>> result;
 
@@ -46,6 +47,7 @@ struct Fleet {
     sent.clear();
     while (const auto action = life.next()) {
       if (const auto* note = std::get_if<Note>(&*action)) log += note->text + "\n";
+      if (const auto* hang_up = std::get_if<HangUp>(&*action)) hung_up.push_back(hang_up->peer);
       if (const auto* complete = std::get_if<CompleteRun>(&*action)) result = complete->job;
       if (const auto* failure = std::get_if<SaveFailure>(&*action)) result = failure->error;
       if (const auto* send = std::get_if<SendTo>(&*action))
@@ -103,6 +105,64 @@ TEST_CASE("an idle board may be as quiet as it announces, within a limit",
   CHECK(fleet.connected().size() == 1);
   fleet.now += std::chrono::seconds(1);
   CHECK(fleet.connected().empty());
+}
+
+TEST_CASE("a board's earlier connections are closed, and it is not taken for two boards",
+          "[coordinator][lifecycle]") {
+  Fleet fleet;
+  for (const char* peer : {"1", "2", "3", "4", "5"})
+    fleet.step(PeerMessage{peer, Hello{}, "attic"});
+  CHECK(fleet.hung_up.empty());
+  fleet.now += std::chrono::seconds(15);
+  fleet.step(TimePassed{});
+  CHECK(fleet.hung_up == std::vector<PeerId>{"1", "2", "3", "4"});
+  CHECK(fleet.connections.find("attic")->peer == "5");
+  CHECK_FALSE(fleet.connections.find("attic")->returns.is_shared(fleet.now));
+}
+
+TEST_CASE("two boards with one key are noticed at once, and then stay connected quietly",
+          "[coordinator][lifecycle]") {
+  Fleet fleet;
+  fleet.step(PeerMessage{"1", Hello{}, "attic"});
+  int hellos = 0;
+  for (PeerId asked = "2"; !asked.empty() && hellos < 10; ++hellos) {
+    fleet.step(PeerMessage{std::exchange(asked, ""), Hello{}, "attic"});
+    for (const auto& [peer, message] : fleet.sent)
+      if (std::get<Refuse>(message).reason == RefusalReason::UnknownPeer) asked = peer;
+  }
+  CHECK(hellos == 4);
+  for (int beat = 0; beat < 100; ++beat) {
+    for (const char* peer : {"1", "2"}) {
+      fleet.step(PeerMessage{peer, empty_heartbeat(), "attic"});
+      CHECK(fleet.sent.empty());
+    }
+    fleet.now += kFarHeartbeat;
+    CHECK(fleet.connections.find("attic")->returns.is_shared(fleet.now));
+  }
+  CHECK(fleet.hung_up.empty());
+  // The board that holds the name is switched off.
+  fleet.now += kFarHeartbeat;
+  fleet.step(PeerMessage{"2", empty_heartbeat(), "attic"});
+  CHECK(fleet.refusal() == RefusalReason::UnknownPeer);
+}
+
+TEST_CASE("far boards may be quiet while a run waits for sizes", "[coordinator][lifecycle]") {
+  Fleet fleet;
+  fleet.start();
+  fleet.hello("attic", DataSizes{{3}, {"a", "b"}});
+  fleet.hello("cellar");
+  fleet.step(PeerMessage{"cellar", Goodbye{{}, GoodbyeReason::Declined, "other columns", {}}});
+  for (int beat = 0; beat < 100; ++beat) {
+    fleet.step(PeerMessage{"attic", Heartbeat{.run = {}, .round = {}, .quiet_s = 220}});
+    REQUIRE(std::get<Heartbeat>(fleet.sent.at(0).second).quiet_s == kQuietMaxS);
+    fleet.step(PeerMessage{"cellar", empty_heartbeat()});
+    REQUIRE(fleet.sent.empty());
+    fleet.now += kFarHeartbeat;
+  }
+  CHECK(fleet.connected().size() == 2);
+  fleet.now += std::chrono::seconds(20);
+  fleet.step(TimePassed{});
+  CHECK(fleet.life.sizing()->boards().empty());
 }
 
 TEST_CASE("a run keeps its machine awake for far boards, and warns if it cannot wait for them",
