@@ -7,8 +7,9 @@
 The board is in a network namespace of its own, behind a link like that of a modem. It joins with a plain token, and its
 name server knows no name. Three more boards run beside the coordinator. Nothing has a route to the real network.
 
-Each kind of traffic is measured once, which takes about 20 minutes, and is then multiplied by its number in 30 days.
-The two rare kinds are provoked: a new name causes a hello, and a new address an attempt at all addresses."""
+Each kind of traffic is measured once, which takes about half an hour, and is then multiplied by its number in 30 days.
+The two rare kinds are provoked: a new name causes a hello, and a new address an attempt at all addresses. Meanwhile, a
+second fleet of the same kind has a board that waits for a run to begin, and is then revoked."""
 
 import argparse
 import dataclasses
@@ -30,8 +31,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 HOUR_S, DAY_S, NIGHTS, LAPTOP_ON_S = 3600, 86400, 30, 7200
-HEARTBEATS_PER_HELLO = 31  # kIdleHeartbeatsMax in agent/session/joining.cpp
-FIRST_HEARTBEAT_S = 28  # after a hello
+REVOKED_ATTEMPTS = 730  # one an hour, after shorter pauses; see tests/agent/session/month_test.cpp
 LAPTOP, BOARD, NAME_SERVER = ["198.51.100.10", "198.51.100.11"], "192.0.2.2", "203.0.113.53"
 
 
@@ -49,10 +49,13 @@ class Costs:
     attempt: int = 0
     pause_s: float = 0
     all_addresses: int = 0
+    waiting_heartbeat: int = 0  # with its answer
+    waiting_heartbeat_s: float = 0
+    denied_attempt: int = 0
 
     def idle(self, seconds: float) -> float:
-        period_s = FIRST_HEARTBEAT_S + HEARTBEATS_PER_HELLO * self.heartbeat_s
-        return seconds / period_s * (self.hello + (HEARTBEATS_PER_HELLO - 1) * self.heartbeat)
+        """With one hello, as a board says once a day, or after each run."""
+        return self.hello + seconds / self.heartbeat_s * self.heartbeat
 
     def month_always_on(self) -> float:
         return NIGHTS * (self.night + self.idle(DAY_S))
@@ -62,6 +65,13 @@ class Costs:
         attempts = (away_s - self.falling_asleep_s) / self.pause_s * self.attempt
         asleep = self.falling_asleep + attempts + away_s / HOUR_S * (self.all_addresses - self.attempt)
         return NIGHTS * (self.night_after_sleep + self.idle(LAPTOP_ON_S) + asleep)
+
+    def month_waiting(self) -> float:
+        return NIGHTS * DAY_S / self.waiting_heartbeat_s * self.waiting_heartbeat
+
+    def month_revoked(self) -> float:
+        """Each attempt is one at all addresses, and each of the laptop's denies the key."""
+        return REVOKED_ATTEMPTS * (self.all_addresses + len(LAPTOP) * (self.denied_attempt - self.attempt))
 
 
 def write_logs(folder: Path) -> None:
@@ -237,17 +247,20 @@ def measure_asleep(fleet: Fleet, costs: Costs) -> None:
     costs.night_after_sleep = fleet.settle() - before
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--build", type=Path, required=True, help="the build folder")
-    parser.add_argument("--init", default="--forecast kw --ahead 6h --metered", help="options of `signet init`")
-    parser.add_argument("--logs", type=Path, help="a folder with one log for each board, instead of made-up ones")
-    parser.add_argument("--json", type=Path, help="also write the results to this file")
-    options = parser.parse_args()
-    if "SIGNET_OWN_NETWORK" not in os.environ:
-        os.environ["SIGNET_OWN_NETWORK"] = "1"
-        os.execvp("unshare", ["unshare", "--net", "--uts", sys.executable, "-B", *sys.argv])
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))
+def measure_trouble(fleet: Fleet, costs: Costs) -> None:
+    for name in fleet.others:
+        fleet.stop(name)
+    fleet.run("signet", "start", "job.toml")
+    fleet.settle(30)
+    first, costs.waiting_heartbeat = fleet.next_burst()
+    costs.waiting_heartbeat_s = round(fleet.next_burst()[0] - first)
+    fleet.run("signet", "revoke", "board")
+    fleet.settle(30)
+    costs.denied_attempt = fleet.next_burst()[1]
+
+
+def measure(options: argparse.Namespace) -> Costs:
+    """Measures one part, in a network of its own."""
     costs = Costs()
     with tempfile.TemporaryDirectory() as temporary:
         fleet = Fleet(options.build.resolve(), Path(temporary))
@@ -258,19 +271,54 @@ def main() -> None:
             (fleet.folder / "job.toml").write_text(fleet.run("signet", "init", str(logs), *shlex.split(options.init)))
             fleet.lay_link()
             fleet.enrol(sorted(logs.iterdir()))
+            if options.part == "trouble":
+                measure_trouble(fleet, costs)
+                return costs
             measure_awake(fleet, costs)
             log = (fleet.folder / "coordinator.log").read_text().splitlines()
-            print(next(line for line in log if " parameters, " in line), flush=True)
+            print(*(line for line in log if " parameters, " in line), sep="\n", file=sys.stderr, flush=True)
             measure_asleep(fleet, costs)
         finally:
             for name in list(fleet.processes):
                 fleet.stop(name)
+    return costs
+
+
+def measure_both_parts() -> Costs:
+    parts = [subprocess.Popen(["unshare", "--net", "--uts", sys.executable, "-B", *sys.argv, "--part", part],
+                              stdout=subprocess.PIPE) for part in ("nights", "trouble")]
+    try:
+        answers = [part.communicate()[0] for part in parts]
+    finally:
+        for part in parts:
+            part.terminate()
+    if any(part.returncode != 0 for part in parts):
+        sys.exit(1)
+    return Costs(**{name: value for answer in answers for name, value in json.loads(answer).items() if value})
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--build", type=Path, required=True, help="the build folder")
+    parser.add_argument("--init", default="--forecast kw --ahead 6h --metered", help="options of `signet init`")
+    parser.add_argument("--logs", type=Path, help="a folder with one log for each board, instead of made-up ones")
+    parser.add_argument("--json", type=Path, help="also write the results to this file")
+    parser.add_argument("--part", choices=["nights", "trouble"], help=argparse.SUPPRESS)
+    options = parser.parse_args()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))
+    if options.part:
+        print(json.dumps(dataclasses.asdict(measure(options))))
+        return
+    costs = measure_both_parts()
     results = {**dataclasses.asdict(costs), "month_always_on": round(costs.month_always_on()),
-               "month_with_laptop": round(costs.month_with_laptop())}
+               "month_with_laptop": round(costs.month_with_laptop()), "month_waiting": round(costs.month_waiting()),
+               "month_revoked": round(costs.month_revoked())}
     for name, value in results.items():
         print(f"{name:20} {value:>12,}")
     print(f"A month costs {costs.month_always_on() / 1e6:.1f} MB if the coordinator is always on, and "
           f"{costs.month_with_laptop() / 1e6:.1f} MB if it is on for two hours a day.")
+    print(f"It costs {costs.month_waiting() / 1e6:.1f} MB if the board waits for a run to begin, and "
+          f"{costs.month_revoked() / 1e6:.1f} MB if it is revoked.")
     if options.json:
         options.json.write_text(json.dumps(results) + "\n")
 
