@@ -315,7 +315,6 @@ class Anomalies(Workbench):
     def test_agents_keep_their_baselines_to_themselves(self) -> None:
         self.train()
         address = f"tcp://127.0.0.1:{free_ports()}"
-        self.write("job.toml", (self.folder / "job.toml").read_text().replace("rounds = 1000", "rounds = 50"))
         programs = [self.start("run", COORDINATOR, "run", "job.toml", "--listen", address, "--page", "")]
         programs += [self.start(name, AGENT, "run", "--name", name, "--data", f"boards/{name}.csv", "--coordinator",
                                 address) for name in "ab"]
