@@ -49,8 +49,8 @@ struct AddressCheck {
   std::string address;
   Result<Endpoint> reached;  ///< numeric address that accepted a TCP connection
   std::optional<Result<Handshake>> handshake = {};
-  std::optional<RoundTrip> round_trip = {};
   bool encrypted = false;
+  std::optional<RoundTrip> round_trip = {};
 };
 Finding judge_address(const AddressCheck& seen);
 /// Turns problems into warnings if another address of the coordinator works.

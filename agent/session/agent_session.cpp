@@ -21,7 +21,9 @@ constexpr Duration kLedgerRetry = std::chrono::seconds(5);
 AgentSession::AgentSession(Identity identity, Instant now)
     : out_(mix(identity.jitter_seed, hash_text(identity.name))),
       joining_(out_, std::move(identity), now),
-      last_heard_(now) {}
+      last_heard_(now) {
+  pace_.set_far(joining_.idle_pace().is_far());
+}
 
 void AgentSession::step(Instant now, const AgentEvent& event, AgentActions& actions) {
   if (ended()) return;

@@ -83,6 +83,7 @@ void AgentSession::hello_again(Instant now) {
 // A new connection: sends a hello immediately instead of waiting for the next interval.
 void AgentSession::on(Instant now, const Connected& event) {
   joining_.connect(now, event.is_far);
+  pace_.set_far(event.is_far);
   declined_.expire();  // the coordinator closes all connections before each run
   hello_again(now);
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/far_timers.hpp"
+
 namespace signet {
 
 namespace {
@@ -30,8 +32,9 @@ void LinkPace::was_hasty() {
 }
 
 Duration LinkPace::patience(std::size_t bytes) const {
-  return Duration(
+  const Duration transfer(
       static_cast<Duration::rep>(2 * us_per_byte_ * (static_cast<double>(bytes) + kOverhead)));
+  return is_far_ ? transfer + kConnectMax : transfer;
 }
 
 }  // namespace signet

@@ -11,6 +11,8 @@ namespace signet {
 /// ones. Initially it assumes a slow link.
 class LinkPace {
  public:
+  /// A far link may delay even the smallest message by seconds.
+  void set_far(bool is_far) { is_far_ = is_far; }
   /// The transfer of `bytes` took `took`.
   void measured(std::size_t bytes, Duration took);
   /// The transfer of `bytes` took at most `took`, which includes other delays.
@@ -22,6 +24,7 @@ class LinkPace {
 
  private:
   double us_per_byte_ = 64;  // 16 kB/s
+  bool is_far_ = false;
 };
 
 }  // namespace signet

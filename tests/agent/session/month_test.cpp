@@ -184,6 +184,18 @@ TEST_CASE("a quiet board takes up the pace of a run that goes on", "[agent][sess
   CHECK(board.reconnects == 1);
 }
 
+TEST_CASE("a far board does not repeat a vote that is still on its way", "[agent][session]") {
+  test::SessionFixture board;
+  board.step(Connected{true});
+  board.join_and_vote();
+  // These heartbeats were sent before the vote could arrive.
+  for (int second = 1; second <= 12; ++second) {
+    board.pass(1s);
+    board.beat(0, Activity::Idle, false);
+    CHECK(board.votes.size() == (second <= 10 ? 1U : 2U));
+  }
+}
+
 TEST_CASE("a quiet board notices that its coordinator is gone", "[agent][session]") {
   ConnectedBoard board(Coordinator::Gathers);
   board.live(1h);
