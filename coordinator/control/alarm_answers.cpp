@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -77,16 +78,51 @@ std::uint8_t log_of(const AlarmBook& book, const std::string& job) {
   return watch == book.watches.end() ? 0 : watch->second.log;
 }
 
+/// Finds the few marks that may touch an alarm, without a look at all of them.
+class MarkIndex {
+ public:
+  explicit MarkIndex(std::vector<Mark> marks) : marks_(std::move(marks)) {
+    std::ranges::stable_sort(marks_, {}, start_of);
+    std::int64_t reach_ms = std::numeric_limits<std::int64_t>::min();
+    for (const Mark& mark : marks_) {
+      reach_ms = mark.to ? std::max(reach_ms, mark.to->utc_ms())
+                         : std::numeric_limits<std::int64_t>::max();
+      reaches_ms_.push_back(reach_ms);
+      with_offsets_ += mark.from.offset_min ? 1 : 0;
+    }
+  }
+
+  std::span<const Mark> near(const BoardAlarm& alarm) const {
+    // Times with and without an offset are compared by their clocks, which differ by under a day.
+    const bool share_clock = with_offsets_ == (alarm.from.offset_min ? marks_.size() : 0);
+    const std::int64_t margin_ms = share_clock ? 0 : kMsPerDay;
+    const auto first =
+        marks_.begin() + (std::ranges::upper_bound(reaches_ms_, alarm.from.utc_ms() - margin_ms) -
+                          reaches_ms_.begin());
+    return {first, std::ranges::lower_bound(first, marks_.end(), alarm.to.utc_ms() + margin_ms, {},
+                                            start_of)};
+  }
+
+ private:
+  static std::int64_t start_of(const Mark& mark) { return mark.from.utc_ms(); }
+
+  std::vector<Mark> marks_;
+  std::vector<std::int64_t> reaches_ms_;  // the latest end up to each mark
+  std::size_t with_offsets_ = 0;
+};
+
 /// The marks that are meant for the log of a job.
 struct JobMarks {
-  std::vector<Mark> valid, refused;
-
-  JobMarks(const AlarmBook& book, const std::string& job) {
-    for (const Mark& mark : book.marks)
-      if (!mark.is_withdrawn && (mark.job.empty() || log_of(book, mark.job) == log_of(book, job)))
-        (waits(mark) || mark.outcome == MarkOutcome::Taken ? valid : refused).push_back(mark);
-  }
+  MarkIndex valid, refused;
 };
+
+JobMarks marks_of(const AlarmBook& book, const std::string& job) {
+  std::vector<Mark> valid, refused;
+  for (const Mark& mark : book.marks)
+    if (!mark.is_withdrawn && (mark.job.empty() || log_of(book, mark.job) == log_of(book, job)))
+      (waits(mark) || mark.outcome == MarkOutcome::Taken ? valid : refused).push_back(mark);
+  return {MarkIndex(std::move(valid)), MarkIndex(std::move(refused))};
+}
 
 struct Listed {
   const std::string* job;
@@ -97,7 +133,8 @@ struct Listed {
   auto age() const { return std::tuple(alarm->seen_s, alarm->from.utc_ms(), alarm->id); }
 };
 
-const Mark* last_touching(std::span<const Mark> marks, const BoardAlarm& alarm) {
+const Mark* last_touching(const MarkIndex& index, const BoardAlarm& alarm) {
+  const std::span<const Mark> marks = index.near(alarm);
   const auto found = std::find_if(marks.rbegin(), marks.rend(),
                                   [&](const Mark& mark) { return touches(mark, alarm); });
   return found == marks.rend() ? nullptr : &*found;
@@ -223,11 +260,12 @@ BoardAlarmsAnswer answer_alarms(const AlarmSource& board, std::int64_t days, std
   marks.reserve(jobs.size());
   std::vector<Listed> all;
   for (const AlarmsOfJob& job : jobs) {
-    const JobMarks& own = marks.emplace_back(*board.book, job.job);
+    const JobMarks& own = marks.emplace_back(marks_of(*board.book, job.job));
     for (const BoardAlarm& alarm : job.alarms)
       if (alarm.seen_s >= now - days * kDayS)
-        all.push_back({&job.job, &own, &alarm,
-                       alarm.is_answered ? std::nullopt : unanswered_from(alarm, own.valid)});
+        all.push_back(
+            {&job.job, &own, &alarm,
+             alarm.is_answered ? std::nullopt : unanswered_from(alarm, own.valid.near(alarm))});
   }
   if (all.empty()) return answer;
   add_hours(all, now, answer);

@@ -1,4 +1,5 @@
 #include <filesystem>
+#include <random>
 
 #include "coordinator/page/alarm_view.hpp"
 #include "coordinator/runs/alarm_folder.hpp"
@@ -88,6 +89,33 @@ TEST_CASE("an alarm has its commands until a mark answers it", "[alarms]") {
   CHECK(week_of(desk).alarms.at(1).state == "unanswered: mark refused");
   const AlarmsAnswer answer{{week_of(desk)}};
   CHECK((read_alarms(alarms_answer(answer))->boards == answer.boards));
+}
+
+TEST_CASE("the answered alarms are those that a look at all marks finds", "[alarms]") {
+  for (unsigned seed = 0; seed < 12; ++seed) {
+    std::mt19937 dice(seed);
+    const auto some_run = [&](bool has_offset) {
+      BoardAlarm run = run_at(static_cast<std::int64_t>(dice() % 20'000),
+                              static_cast<std::uint32_t>(3 + dice() % 200));
+      if (has_offset) run.from.offset_min = run.to.offset_min = dice() % 2 == 0 ? 600 : -300;
+      return run;
+    };
+    AlarmDesk desk;
+    AlarmBook book;
+    std::vector<BoardAlarm> alarms;
+    for (int i = 0; i < 60; ++i) {
+      const BoardAlarm period = some_run(dice() % 2 < seed % 3);
+      book.marks.push_back({.number = 1, .from = period.from, .to = period.to});
+      alarms.push_back(some_run(seed % 2 == 0));
+    }
+    desk.put("east", book);
+    desk.receive("east", news_of(alarms), kNow);
+    const auto unanswered = std::ranges::count_if(alarms, [&](const BoardAlarm& alarm) {
+      return unanswered_from(alarm, book.marks).has_value();
+    });
+    CHECK((unanswered > 10 && unanswered < 55));
+    CHECK(std::cmp_equal(week_of(desk).unanswered, unanswered));
+  }
 }
 
 TEST_CASE("on a board with two logs, a mark answers only the alarms of its own", "[alarms]") {
