@@ -118,6 +118,7 @@ void Service::open_page() {
   operators_->set_page_links([this] { return page_->links(); });
   page_->feed->set_models(
       [this] { return operators_->models("", kAgentsMax, steady_now()).boards; });
+  page_->feed->set_alarms([this] { return models_->alarm_sources(steady_now()); });
   const auto addresses = operators_->addresses_for_boards();
   page_->feed->set_address(addresses.empty() ? transport_->agent_endpoint() : addresses.front());
 }

@@ -21,6 +21,7 @@
 #include "core/base/from_text.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/net/socket_owner.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 
@@ -289,8 +290,9 @@ void PageServer::send_model(mg_connection* connection, const SharedPageSnapshot&
 void PageServer::answer_allowed(mg_connection* connection, const std::string& path) const {
   if (const PageFile* file = file_at(path))
     return send(connection, {200, "OK", file->type}, file->content);
-  constexpr std::array<std::string_view, 6> kRoutes{"/data/run",   "/data/runs",  "/data/board",
-                                                    "/data/fleet", "/data/model", "/metrics"};
+  constexpr std::array<std::string_view, 7> kRoutes{"/data/alarms", "/data/run",   "/data/runs",
+                                                    "/data/board",  "/data/fleet", "/data/model",
+                                                    "/metrics"};
   if (std::ranges::count(kRoutes, path) == 0)
     return send_error(connection, {ErrorKind::Missing, "not found; the page is at /"});
   const SharedPageSnapshot snapshot = feed_.snapshot(steady_now(), kPatience);
@@ -305,6 +307,10 @@ void PageServer::answer_allowed(mg_connection* connection, const std::string& pa
   const Reply json{200, "OK", "application/json"};
   if (path == "/data/runs")
     return send(connection, json, page_runs_json(*snapshot, field(connection, "id").value_or("")));
+  if (path == "/data/alarms")
+    return send(
+        connection, json,
+        alarms_.json(snapshot->alarms, selection_of(connection), wall_clock().utc_ms / 1000));
   if (path == "/data/fleet")
     return send(connection, json, fleet_json(*snapshot, selection_of(connection)));
   const auto name = field(connection, "name");

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/page/alarm_view.hpp"
 #include "coordinator/page/page_access.hpp"
 #include "coordinator/page/page_feed.hpp"
 #include "coordinator/page/run_archive.hpp"
@@ -61,6 +62,7 @@ class PageServer {
   mutable std::atomic<int> downloads_ = 0;  // in progress
   std::string why_not_;                     // messages of civetweb during its start
   mg_context* context_ = nullptr;
+  mutable AlarmView alarms_;
   mutable std::mutex run_mutex_;
   mutable std::shared_ptr<const RunAnswer> run_;  // of the newest snapshot, created on request
 };

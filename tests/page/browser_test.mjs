@@ -1,7 +1,7 @@
 // The page in a real browser, at the width of a phone, beside a real run.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -772,6 +772,57 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     await shows({ laptop: page }, "alarms-board", "#board-models", /sudo signet-agent label[^]*'<b>clog'/);
     await hasNoAccuracy();
     await page.unrouteAll({ behavior: "wait" });
+    for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("a phone shows each board's week of alarms, and the command that answers one", async () => {
+  const fleet = new Fleet();
+  try {
+    await fleet.startCoordinator(["serve"]);
+    fleet.write("east.csv", pumpLog({ seed: 1, level: 20, clogDay: 1 }));
+    fleet.write("east.labels", "from,to,label\n2026-03-01 14:00,2026-03-01 14:40,<b>clog\n");
+    fleet.write("west.csv", pumpLog({ seed: 2, level: 30 }));
+    fleet.write("pumps.toml", await fleet.signet("init", "east.csv", "--faults", "--agents", "2", "--name", "pumps"));
+    for (const name of ["east", "west"]) fleet.serveAgent(name);
+    await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
+    const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
+    const page = pages.phone;
+    await go(pages, "Alarms");
+    await shows(pages, "week-silent", "#silences", /east, west: The prediction service is not running.*signet-predict@pumps/);
+    assert.equal(await text(page, "#state"), "None reported");
+
+    await fleet.startPredictions("west", "pumps");
+    await shows(pages, "week-quiet", "#alarm-boards", /^west\s+No alarms$/);
+    const dayOfLog = (day, clogDay) => pumpLog({ seed: 2, level: 30, days: day, clogDay }).split("\n").slice(1 + 1440 * (day - 1)).join("\n");
+    appendFileSync(join(fleet.folder, "west.csv"), [4, 5, 6, 7, 8, 9].map((day) => dayOfLog(day, day % 2 === 0 ? 0 : day)).join(""));
+    await shows(pages, "week", "#alarm-boards", /west\s+3 of 3 alarms unanswered[^]*<b>clog\s+unanswered\s+2026-03-09 14:00:00 to 14:39:01 · 40 rows/);
+    assert.equal(await page.locator("#alarm-boards b, #alarms-view form").count(), 0);
+    assert.match(await text(page, "#silences"), /\seast: The prediction service/);
+    // Each bar lies above the name of its day.
+    const bars = await page.locator(".week .unanswered").all();
+    assert.equal(bars.length, 3);
+    for (const [i, day] of ["Thu 5", "Sat 7", "Mon 9"].entries()) {
+      const [bar, label] = [await bars[i].boundingBox(), await page.locator(".week span", { hasText: day.replace(" ", "") }).boundingBox()];
+      assert.ok(bar.width >= 2 && label.x < bar.x && bar.x + bar.width < label.x + label.width, day);
+    }
+
+    const typed = await page.locator("#alarm-boards .command").first().innerText();
+    assert.equal(typed, "signet label west '2026-03-09 14:00:00' '2026-03-09 14:39:01' '<b>clog'");
+    await fleet.signet(...typed.match(/'[^']*'|\S+/g).slice(1).map((word) => word.replaceAll("'", "")));
+    await shows(pages, "week-answered", "#alarm-boards", /2 of 3 alarms unanswered[^]*answered: <b>clog\n[^]*signet label west '2026-03-07/);
+    assert.equal(await page.locator(".week .answered").count(), 1);
+    for (const one of Object.values(pages)) await one.locator("#alarm-boards .all").click();
+    await shows(pages, "week-board", "#alarm-boards", /'2026-03-07 14:39:01' normal[^]*'2026-03-05 14:39:01' normal/);
+    assert.equal(await text(page, "h1"), "Alarms of west");
+    await go(pages, "Fleet");
+    await shows(pages, "week-fleet", "#state.wait", /^2 unanswered alarms$/);
+    assert.equal(await text(page, "#to-alarms"), "Alarms (2)");
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
   } catch (error) {
     console.error(fleet.log());

@@ -172,6 +172,14 @@ export class Fleet {
     return this.start(join(programs, "agent", "signet-agent"), words, `${name}.log`);
   }
 
+  /** Returns once the service follows the board's log. */
+  async startPredictions(name, job) {
+    const log = `${name}-predictions.log`;
+    const child = this.start(join(programs, "agent", "signet-agent"), ["predict", `${name}.${job}.safetensors`, "--follow", `${name}.csv`], log);
+    await soon("the prediction service", () => this.log(log).includes("waiting for new samples"));
+    return child;
+  }
+
   /** Starts the agent again whenever it ends, as a service does, until `stop()` of the result. */
   startService(name, program = join(programs, "agent", "signet-agent")) {
     const words = ["run", "--name", name, "--coordinator", `tcp://127.0.0.1:${this.port}`, "--data", `${name}.csv`];

@@ -1,13 +1,6 @@
-import { join, make, setText } from "./dom.js";
-const svgNames = "http://www.w3.org/2000/svg";
+import { join, make, setText, shape } from "./dom.js";
 const height = 160;
 const margin = { left: 50, right: 8, top: 8, bottom: 20 };
-function shape(tag, attributes) {
-    const element = document.createElementNS(svgNames, tag);
-    for (const [name, value] of Object.entries(attributes))
-        element.setAttribute(name, String(value));
-    return element;
-}
 export function ticks(low, high, least = 0) {
     const raw = Math.max(least, (high - low) / 5);
     if (!(raw > 0) || !Number.isFinite(raw))

@@ -47,6 +47,9 @@ export async function askRun(id) {
 export async function askFleet(selection) {
     return (await ask(`data/fleet?${new URLSearchParams(selection).toString()}`));
 }
+export async function askAlarms(selection) {
+    return (await ask(`data/alarms?${new URLSearchParams(selection).toString()}`));
+}
 export async function askBoard(name) {
     return (await ask(`data/board?name=${encodeURIComponent(name)}`));
 }

@@ -20,6 +20,12 @@ export function join(tag, className, ...parts) {
     element.append(...parts);
     return element;
 }
+export function shape(tag, attributes) {
+    const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+    for (const [name, value] of Object.entries(attributes))
+        element.setAttribute(name, String(value));
+    return element;
+}
 export function link(address, text, className = "") {
     return Object.assign(make("a", className, text), { href: address });
 }

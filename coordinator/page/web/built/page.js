@@ -1,3 +1,4 @@
+import { refreshAlarmLink, refreshAlarms } from "./alarms.js";
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } from "./contact.js";
@@ -10,7 +11,7 @@ import { sharedMark, showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
 import { standings } from "./standing.js";
 import { bytes, capital, count, number, percent, progress, runState, signet, time, wrongIn1000, wrongOf } from "./words.js";
-const views = ["fleet", "run", "runs", "board"];
+const views = ["fleet", "alarms", "run", "runs", "board"];
 const every = 2000;
 const everyInBackground = 30_000;
 const charts = {
@@ -30,6 +31,7 @@ let runId = null;
 let board = null;
 let fleetBoard;
 let fleetState;
+let alarmState;
 let stands = false;
 let neededBoards = null;
 let timer = 0;
@@ -179,9 +181,10 @@ function showTitle(title, [mood, state] = ["off", ""], brief = state) {
 }
 function showFrame(shown, view) {
     const { status, earlier, disk } = shown;
-    for (const link of ["fleet", "run", "runs"])
+    for (const link of ["fleet", "alarms", "run", "runs"])
         byId(`to-${link}`).ariaCurrent = String(link === view && !earlier);
     byId("to-fleet").hidden = !status.serving && earlier;
+    byId("to-alarms").hidden = !status.serving;
     byId("fleet-ended").hidden = knowsModels(shown);
     byId("to-run").hidden = status.state === "idle";
     byId("to-runs").hidden = shown.runs < 2;
@@ -217,6 +220,8 @@ function show() {
     }
     else if (view === "fleet")
         showTitle("Your fleet", knowsModels(run) ? fleetState : ["off", "the run is over"]);
+    else if (view === "alarms")
+        showTitle(asked("alarms") === null ? "Alarms" : `Alarms of ${asked("alarms") ?? ""}`, alarmState);
     else
         showTitle("All runs");
 }
@@ -234,6 +239,8 @@ function asked(kind) {
 function viewOf(shown) {
     if (asked("board") !== null)
         return "board";
+    if (shown.status.serving && /^#alarms($|\/)/.test(location.hash))
+        return "alarms";
     if (/^#runs($|\/)/.test(location.hash))
         return "runs";
     if (shown.earlier || location.hash === "#run" || asked("run") !== null)
@@ -243,6 +250,10 @@ function viewOf(shown) {
 async function refreshBoard(name, { boards }) {
     [fleetBoard] = (await askFleet({ name })).boards;
     board = fleetBoard === undefined || boards.name.includes(name) ? await askBoard(name) : null;
+}
+async function refreshFleetState(shown) {
+    const [state, unanswered] = await Promise.all([refreshFleet(shown), shown.status.serving ? refreshAlarmLink() : 0]);
+    return state[0] === "good" && unanswered > 0 ? ["wait", count(unanswered, "unanswered alarm")] : state;
 }
 async function refresh() {
     window.clearTimeout(timer);
@@ -258,7 +269,9 @@ async function refresh() {
         if (name !== null)
             await refreshBoard(name, now);
         else if (viewOf(now) === "fleet")
-            fleetState = await refreshFleet(now);
+            fleetState = await refreshFleetState(now);
+        else if (viewOf(now) === "alarms")
+            [alarmState] = await Promise.all([refreshAlarms(now, asked("alarms")), refreshAlarmLink()]);
         else if (viewOf(now) === "runs")
             await refreshRuns(now);
         else if (!now.earlier && !knowsModels(now))
@@ -281,7 +294,7 @@ for (const chart of [charts.accuracy, charts.falseAlarms, charts.mistakes, chart
 for (const chart of [charts.rate, charts.agreement, charts.voters])
     byId("vote-charts").append(chart.element);
 newest.addEventListener("change", show);
-for (const view of [byId("fleet-view"), byId("runs-view")])
+for (const view of [byId("fleet-view"), byId("alarms-view"), byId("runs-view")])
     for (const event of ["input", "click"])
         view.addEventListener(event, () => void refresh());
 window.addEventListener("hashchange", () => {

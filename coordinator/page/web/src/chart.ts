@@ -1,4 +1,4 @@
-import { join, make, setText } from "./dom.js";
+import { join, make, setText, shape } from "./dom.js";
 
 export interface Series {
   /** Rounds or runs, rising. */
@@ -13,15 +13,8 @@ export interface Series {
   runs?: { id: string; day: string; offered: boolean; trivial: number | null }[];
 }
 
-const svgNames = "http://www.w3.org/2000/svg";
 const height = 160;
 const margin = { left: 50, right: 8, top: 8, bottom: 20 };
-
-function shape(tag: string, attributes: Record<string, string | number>): SVGElement {
-  const element = document.createElementNS(svgNames, tag);
-  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
-  return element;
-}
 
 /** Round numbers between two values, at least two of them; `least` is their smallest distance. */
 export function ticks(low: number, high: number, least = 0): number[] {

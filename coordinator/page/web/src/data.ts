@@ -317,6 +317,41 @@ export interface Fleet {
   boards: FleetBoard[];
 }
 
+/** As in `signet alarms --json`. */
+export interface Alarm {
+  job: string;
+  from: string;
+  to: string;
+  rows: number;
+  group: string;
+  class: string;
+  columns: string[];
+  open: boolean;
+  summary: boolean;
+  answered: boolean;
+  state: string;
+  confirm: string;
+  dismiss: string;
+}
+
+export interface BoardAlarms {
+  name: string;
+  total: number;
+  unanswered: number;
+  first_day: string;
+  hours: string;
+  alarms: Alarm[];
+}
+
+/** See coordinator/page/alarm_view.hpp. */
+export interface Alarms {
+  total: number;
+  unanswered: number;
+  matching: number;
+  boards: BoardAlarms[];
+  silences: { reason: string; count: number; boards: string[] }[];
+}
+
 /** Without a mistake, no board is the worst. */
 export function hasWorstBoard({ worst_board: board, worst_accuracy: accuracy }: Quality | RunResult): boolean {
   return board !== "" && (accuracy ?? 0) < 1 - 1e-9;
@@ -362,6 +397,10 @@ export async function askRun(id: string | null): Promise<Run> {
 
 export async function askFleet(selection: { job: string; find: string; count: string } | { name: string }): Promise<Fleet> {
   return (await ask(`data/fleet?${new URLSearchParams(selection).toString()}`)) as Fleet;
+}
+
+export async function askAlarms(selection: { find: string; count: string } | { name: string }): Promise<Alarms> {
+  return (await ask(`data/alarms?${new URLSearchParams(selection).toString()}`)) as Alarms;
 }
 
 export async function askBoard(name: string): Promise<Board> {

@@ -24,6 +24,12 @@ export function join(tag: string, className: string, ...parts: (string | HTMLEle
   return element;
 }
 
+export function shape(tag: string, attributes: Record<string, string | number>): SVGElement {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+  return element;
+}
+
 export function link(address: string, text: string, className = ""): HTMLElement {
   return Object.assign(make("a", className, text), { href: address });
 }

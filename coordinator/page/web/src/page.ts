@@ -1,5 +1,6 @@
-// The page has four views: the fleet with its jobs, one run, the list of runs, and one board. The part of the address
+// The page has five views: the fleet with its jobs, its alarms, one run, the list of runs, and one board. The part of the address
 // after "#" selects one. This file asks the coordinator for that view's data every two seconds, and draws the view of a run.
+import { refreshAlarmLink, refreshAlarms } from "./alarms.js";
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } from "./contact.js";
@@ -13,7 +14,7 @@ import { refreshRuns } from "./runs.js";
 import { standings, type Standing } from "./standing.js";
 import { bytes, capital, count, number, percent, progress, runState, signet, time, wrongIn1000, wrongOf, type RunMood } from "./words.js";
 
-const views = ["fleet", "run", "runs", "board"] as const;
+const views = ["fleet", "alarms", "run", "runs", "board"] as const;
 type View = (typeof views)[number];
 const every = 2000; // milliseconds between two questions
 const everyInBackground = 30_000; // saves battery, and still keeps the tab's title true
@@ -35,6 +36,7 @@ let runId: string | null = null;
 let board: Board | null = null;
 let fleetBoard: FleetBoard | undefined;
 let fleetState: [Mood, string] | undefined;
+let alarmState: [Mood, string] | undefined;
 /** The same round was open at the last answer: somebody keeps it open. */
 let stands = false;
 let neededBoards: boolean | null = null;
@@ -198,8 +200,9 @@ function showTitle(title: string, [mood, state]: [RunMood, string] = ["off", ""]
 /** What stands around all views. */
 function showFrame(shown: Run, view: View): void {
   const { status, earlier, disk } = shown;
-  for (const link of ["fleet", "run", "runs"]) byId(`to-${link}`).ariaCurrent = String(link === view && !earlier);
+  for (const link of ["fleet", "alarms", "run", "runs"]) byId(`to-${link}`).ariaCurrent = String(link === view && !earlier);
   byId("to-fleet").hidden = !status.serving && earlier;
+  byId("to-alarms").hidden = !status.serving;
   byId("fleet-ended").hidden = knowsModels(shown);
   byId("to-run").hidden = status.state === "idle";
   byId("to-runs").hidden = shown.runs < 2;
@@ -231,11 +234,12 @@ function show(): void {
     showTitle(runName(run), runState(status), done);
     showRun(run);
   } else if (view === "fleet") showTitle("Your fleet", knowsModels(run) ? fleetState : ["off", "the run is over"]);
+  else if (view === "alarms") showTitle(asked("alarms") === null ? "Alarms" : `Alarms of ${asked("alarms") ?? ""}`, alarmState);
   else showTitle("All runs");
 }
 
 /** The board or run that the address names; null: none. */
-function asked(kind: "board" | "run"): string | null {
+function asked(kind: "alarms" | "board" | "run"): string | null {
   const prefix = `#${kind}/`;
   if (!location.hash.startsWith(prefix) || location.hash === prefix) return null;
   try {
@@ -248,6 +252,7 @@ function asked(kind: "board" | "run"): string | null {
 /** The page opens with the fleet, unless the coordinator trains only one run. */
 function viewOf(shown: Run): View {
   if (asked("board") !== null) return "board";
+  if (shown.status.serving && /^#alarms($|\/)/.test(location.hash)) return "alarms";
   if (/^#runs($|\/)/.test(location.hash)) return "runs";
   if (shown.earlier || location.hash === "#run" || asked("run") !== null) return "run";
   return shown.status.serving || location.hash === "#fleet" ? "fleet" : "run";
@@ -257,6 +262,12 @@ async function refreshBoard(name: string, { boards }: Run): Promise<void> {
   [fleetBoard] = (await askFleet({ name })).boards;
   // A board that is away may be in no run.
   board = fleetBoard === undefined || boards.name.includes(name) ? await askBoard(name) : null;
+}
+
+/** A fleet whose training is well may still have alarms that wait for an answer. */
+async function refreshFleetState(shown: Run): Promise<[Mood, string]> {
+  const [state, unanswered] = await Promise.all([refreshFleet(shown), shown.status.serving ? refreshAlarmLink() : 0]);
+  return state[0] === "good" && unanswered > 0 ? ["wait", count(unanswered, "unanswered alarm")] : state;
 }
 
 async function refresh(): Promise<void> {
@@ -271,7 +282,8 @@ async function refresh(): Promise<void> {
     [run, runId] = [now, id];
     checkProgress(now);
     if (name !== null) await refreshBoard(name, now);
-    else if (viewOf(now) === "fleet") fleetState = await refreshFleet(now);
+    else if (viewOf(now) === "fleet") fleetState = await refreshFleetState(now);
+    else if (viewOf(now) === "alarms") [alarmState] = await Promise.all([refreshAlarms(now, asked("alarms")), refreshAlarmLink()]);
     else if (viewOf(now) === "runs") await refreshRuns(now);
     // The coordinator is about to end, and the link to the fleet must still lead somewhere.
     else if (!now.earlier && !knowsModels(now)) await refreshFleet(now);
@@ -290,7 +302,7 @@ for (const chart of [charts.accuracy, charts.falseAlarms, charts.mistakes, chart
 for (const chart of [charts.rate, charts.agreement, charts.voters]) byId("vote-charts").append(chart.element);
 newest.addEventListener("change", show);
 // A search, a selection of runs or a longer list needs other data.
-for (const view of [byId("fleet-view"), byId("runs-view")]) for (const event of ["input", "click"]) view.addEventListener(event, () => void refresh());
+for (const view of [byId("fleet-view"), byId("alarms-view"), byId("runs-view")]) for (const event of ["input", "click"]) view.addEventListener(event, () => void refresh());
 window.addEventListener("hashchange", () => {
   show();
   window.scrollTo(0, 0);

@@ -1,0 +1,105 @@
+// The alarms of the last week: a time line for each board, and the commands that answer them.
+import { askAlarms, type Alarm, type Alarms, type BoardAlarms, type Mood, type Run } from "./data.js";
+import { byId, command, join, link, make, prose, setText, shape, update } from "./dom.js";
+import { capital, count, signet } from "./words.js";
+
+const find = byId("alarms-find") as HTMLInputElement;
+const more = byId("more-boards");
+const listedAtFirst = 12;
+const listedAtMost = 192;
+const hoursPerDay = 24;
+let listed = listedAtFirst;
+let refreshes = 0;
+more.addEventListener("click", () => (listed = Math.min(4 * listed, listedAtMost)));
+
+/** The days are those of the log's clock, which has no time zone here. */
+function dayLabel(firstDay: string, day: number): HTMLElement {
+  const date = new Date(Date.parse(firstDay) + day * 86_400_000);
+  if (Number.isNaN(date.getTime())) return make("span");
+  return join("span", "", date.toLocaleDateString("en", { weekday: "short", timeZone: "UTC" }), make("br"), String(date.getUTCDate()));
+}
+
+/** Unanswered alarms are taller, so that colour is not the only sign. */
+function timeLine({ hours, first_day: firstDay, total, unanswered }: BoardAlarms): HTMLElement {
+  const days = Math.ceil(hours.length / hoursPerDay);
+  const picture = shape("svg", { viewBox: `0 0 ${String(days * hoursPerDay)} 10`, preserveAspectRatio: "none", role: "img", "aria-label": `Time line of ${count(total, "alarm")}, ${String(unanswered)} unanswered` });
+  picture.append(shape("rect", { class: "past", width: hours.length, height: 10 }));
+  for (let day = 1; day < days; day++) picture.append(shape("line", { x1: day * hoursPerDay, x2: day * hoursPerDay, y1: 0, y2: 10 }));
+  for (const { 0: span, index } of hours.matchAll(/a+|!+/g)) {
+    const isOpen = span.startsWith("!");
+    picture.append(shape("rect", { class: isOpen ? "unanswered" : "answered", x: index, width: span.length, y: isOpen ? 0 : 5, height: isOpen ? 10 : 5 }));
+  }
+  const figure = make("figure", "week");
+  figure.append(picture, join("figcaption", "", ...Array.from({ length: days }, (_, day) => dayLabel(firstDay, day))));
+  return figure;
+}
+
+function kindOf({ class: fault, columns, summary }: Alarm): string {
+  if (summary) return fault === "" ? "many alarms" : `many alarms of ${fault}`;
+  return fault !== "" ? fault : columns.length === 0 ? "anomaly" : `anomaly in ${columns.join(" + ")}`;
+}
+
+function commandLines(run: Run, { class: fault, confirm, dismiss }: Alarm): HTMLElement[] {
+  if (confirm === "") return [];
+  const line = (text: string, words: string) => join("p", "", make("span", "note", text), command(signet(run, words.slice("signet ".length))));
+  return [line(fault === "" ? "If it was a fault, put its name in place of “fault”:" : "To confirm it:", confirm), line("To dismiss it:", dismiss)];
+}
+
+function alarmItem(run: Run, alarm: Alarm, hasCommands: boolean): HTMLElement {
+  const [day] = alarm.from.split(" ");
+  const end = alarm.to.replace(`${day ?? ""} `, "");
+  const facts = [`${alarm.from} to ${end}${alarm.open ? ", going on" : ""}`, count(alarm.rows, "row"), alarm.group === "" ? "" : `group ${alarm.group}`, `job ${alarm.job}`];
+  return join("li", "",
+    join("div", "row", make("bdi", "name", kindOf(alarm)), make("bdi", alarm.answered ? "good" : "bad", alarm.state)),
+    make("p", "note", facts.filter((fact) => fact !== "").join(" · ")),
+    ...(hasCommands ? commandLines(run, alarm) : []));
+}
+
+function stateOf({ total, unanswered }: Alarms | BoardAlarms): [Mood, string] {
+  if (total === 0) return ["good", "No alarms"];
+  return unanswered === 0 ? ["good", `${count(total, "alarm")}, answered`] : ["bad", `${unanswered.toLocaleString("en")} of ${count(total, "alarm")} unanswered`];
+}
+
+/** Among several boards, only the newest unanswered alarm of each has its commands. */
+function boardCard(run: Run, board: BoardAlarms, isAlone: boolean): HTMLElement {
+  const [mood, state] = stateOf(board);
+  const address = `#alarms/${encodeURIComponent(board.name)}`;
+  const card = join("section", "job", join("div", "row", join("h2", "", isAlone ? board.name : link(address, board.name)), make("p", `state ${mood}`, state)));
+  if (board.total === 0) return card;
+  const newest = board.alarms.find(({ confirm }) => confirm !== "");
+  card.append(timeLine(board), join("ul", "alarm-list", ...board.alarms.map((alarm) => alarmItem(run, alarm, isAlone || alarm === newest))));
+  if (!isAlone && (board.total > board.alarms.length || board.unanswered > 1)) card.append(link(address, `All ${count(board.total, "alarm")} with their commands`, "all"));
+  return card;
+}
+
+function silenceLines({ silences }: Alarms): HTMLElement[] {
+  const lines = silences.map(({ reason, count: all, boards }) => {
+    const names = boards.join(", ") + (all > boards.length ? ` and ${(all - boards.length).toLocaleString("en")} more` : "");
+    return join("p", "", make("b", "", `${names}: `), ...prose(capital(reason)));
+  });
+  return lines.length === 0 ? [] : [make("h2", "wait", "These boards do not report their alarms"), ...lines];
+}
+
+/** Draws the view of one board, or with null that of the fleet, and returns its state. Throws NoAnswer. */
+export async function refreshAlarms(run: Run, name: string | null): Promise<[Mood, string]> {
+  const refresh = ++refreshes;
+  const alarms = await askAlarms(name === null ? { find: find.value.trim(), count: String(listed) } : { name });
+  const subject = name === null ? alarms : (alarms.boards[0] ?? { ...alarms, total: 0 });
+  const state: [Mood, string] = subject.total === 0 && alarms.silences.length > 0 ? ["off", "None reported"] : stateOf(subject);
+  if (refresh !== refreshes) return state;
+  find.hidden = name !== null || (alarms.matching <= listedAtFirst && find.value === "");
+  more.hidden = alarms.boards.length >= Math.min(alarms.matching, listedAtMost);
+  setText(more, `Show more of the ${count(alarms.matching, "board")}`);
+  byId("no-boards").hidden = alarms.matching > 0 || alarms.silences.length > 0;
+  byId("silences").hidden = alarms.silences.length === 0;
+  update(byId("silences"), silenceLines(alarms));
+  update(byId("alarm-boards"), alarms.boards.map((board) => boardCard(run, board, name !== null)));
+  return state;
+}
+
+/** Shows the number of unanswered alarms in the link to the view, and returns it. Throws NoAnswer. */
+export async function refreshAlarmLink(): Promise<number> {
+  const { unanswered } = await askAlarms({ find: "", count: "0" });
+  setText(byId("to-alarms"), unanswered === 0 ? "Alarms" : `Alarms (${unanswered.toLocaleString("en")})`);
+  return unanswered;
+}
