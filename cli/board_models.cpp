@@ -69,8 +69,8 @@ std::string alarm_lines(const BoardModelsAnswer& board, const ModelAnswer& model
   for (const ClassAlarms& one : model.alarms->classes)
     text += fmt::format("{}: unanswered alarms: {}\n", model.job, alarms_text(board.name, one));
   if (!text.empty())
-    text += fmt::format("{}: to confirm or dismiss them, run `{}` on {}\n", model.job, kListAlarms,
-                        quoted_text(board.name));
+    text += fmt::format("{}: to confirm or dismiss them, run `signet alarms`, or `{}` on {}\n",
+                        model.job, kListAlarms, quoted_text(board.name));
   return text;
 }
 

@@ -271,8 +271,9 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
               on + "restart the program that writes the log."};
     case Problem::UnansweredAlarms:
       return {"unanswered alarms: " + affected.detail,
-              "Confirm or dismiss the alarms; the next run takes the answers into account. " + on +
-                  "they are listed by",
+              "Confirm or dismiss the alarms with the commands of `signet alarms`; the next run "
+              "takes the answers into account. " +
+                  on + "they are also listed by",
               kListAlarms};
     case Problem::AlarmsUnknown: return {"alarms are not reported by " + names};
     case Problem::LastingAnomaly: return of_lasting_anomaly(affected, name, deployments);

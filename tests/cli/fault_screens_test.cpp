@@ -124,10 +124,11 @@ TEST_CASE("the models have each board's alarms, its share left out, or its silen
       "0.0 % on 'east' (including real faults, but not answered rows)\n";
   for (const TextLayout layout : {TextLayout(), kTerminal}) {
     const std::string text = models_table(boards, layout);
-    CHECK(words_missing(text,
-                        {alarms, last_week, "run `sudo signet-agent label` on 'west'\n",
-                         "pumps: rows near alarms are left out: 12 % on 'west', 3 % on 'east'\n",
-                         "pumps: alarms are not reported by 'north';"}) == "");
+    CHECK(words_missing(
+              text,
+              {alarms, last_week, "run `signet alarms`, or `sudo signet-agent label` on 'west'\n",
+               "pumps: rows near alarms are left out: 12 % on 'west', 3 % on 'east'\n",
+               "pumps: alarms are not reported by 'north';"}) == "");
     CHECK(text.find("--new-normal") == std::string::npos);
   }
   StatusAnswer status = status_with(0);
