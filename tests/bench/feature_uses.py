@@ -9,13 +9,16 @@ import shutil
 import struct
 import sys
 import time
+import urllib.request
 from pathlib import Path
 from typing import Callable, Sequence
 
 import numpy as np
 
-from feature_fleet import Build, Cost, Night, TimedFleet, digest_of
+from daemons import Daemon
+from feature_fleet import Build, Cost, Night, TimedFleet, digest_of, processor_s
 from feature_inputs import KINDS, SENSORS, write_input
+from own_fleet import wait_for
 from ports import free_ports
 
 #: Takes a row's name, the cost in each build, and the seconds and the name of the peer or limit.
@@ -208,6 +211,40 @@ def time_coordinator(bench: Bench, rule: str) -> None:
         bench.report(f"ask/{name}", cost, *bench.start_peer)
 
 
+def time_alarms(bench: Bench, _: str) -> None:
+    """A thousand boards at size 1, each with 1,500 alarms and 200 marks. A row has the times of the command and of the
+    coordinator. The peer is Python, which parses the JSON of the alarms that the row counts."""
+    folder, boards = bench.folder / "alarms", round(1000 * bench.size)
+    folder.mkdir()
+    bench.builds[0].run(folder, bench.builds[0].folder / "tests/bench/bench_alarm_books", str(boards))
+
+    def measure(build: Build) -> list[Cost]:
+        page = f"http://127.0.0.1:{free_ports()}"
+        coordinator = Daemon([f"{build.programs[1]}/signet-coordinator", "serve", "--page", page, "--listen",
+                              f"tcp://127.0.0.1:{free_ports()}"], folder, folder / "log")
+
+        def cost_of(*words: str) -> Cost:
+            """Without words, that of the page's view."""
+            before = processor_s(coordinator.pid)
+            if not words:
+                with urllib.request.urlopen(page + "/data/alarms") as answer:
+                    answer.read()
+            own = build.run(folder, "signet", "alarms", *words, "--timeout-s", "60").seconds if words else 0
+            return Cost(own + processor_s(coordinator.pid) - before)
+
+        try:
+            wait_for(lambda: "ready to begin a run" in coordinator.text(), "the coordinator")
+            return [Cost(processor_s(coordinator.pid)), cost_of("--days", "7"), cost_of(), cost_of(),
+                    cost_of("board-1"), cost_of("board-1", "--json")]
+        finally:
+            coordinator.stop()
+
+    costs = bench.least(measure)
+    board_s = own_time_s(functools.partial(json.loads, (folder / "output").read_text()))
+    for name, cost in zip(ALARM_ROWS, costs):
+        bench.report(f"alarms/{name}", cost, board_s * (1 if name.startswith("board") else boards), "Python's JSON")
+
+
 def time_torch(bench: Bench, use: str) -> None:
     """Trainer plus agent for one batch. The first two batches do not count, because they include the start."""
     name, _, variant = use.partition("+")
@@ -239,6 +276,7 @@ def time_torch(bench: Bench, use: str) -> None:
 
 
 TASK_ROWS = "night1 night2 simulate predict evaluate plot json last export label".split()
+ALARM_ROWS = "start fleet view view-again board board-json".split()
 TORCH = "dense10k dense10k+loader cnn lstm dense1m dense1m+rotated dense10m".split()
 #: A function, its argument, and the names of the rows that it may report.
 USES: list[tuple[Callable[[Bench, str], None], str, list[str]]] = [
@@ -247,6 +285,7 @@ USES: list[tuple[Callable[[Bench, str], None], str, list[str]]] = [
       for kind in KINDS if kind not in ("unlabelled", "faults", "vibration")),
     *((time_task, task, [f"{row}/{task}" for row in TASK_ROWS if row != "label" or task == "faults"])
       for task in TASKS),
+    (time_alarms, "", [f"alarms/{row}" for row in ALARM_ROWS]),
     (time_privacy, "table", ["private/table"]),
     *((time_coordinator, rule, [f"round/{rule}"] + ["ask/"] * (rule == "carry")) for rule in RULES),
     *((time_torch, use, [f"torch/{use}"]) for use in TORCH)]

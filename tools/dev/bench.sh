@@ -64,7 +64,7 @@ bench_month() { # ARGUMENT...
 # Measures the processor time of each feature, beside a peer or a limit.
 bench_features() { # ARGUMENT...
   need_packages rounds tables features torch
-  build_preset "$bench_preset" signet-coordinator signet signet-agent
+  build_preset "$bench_preset" signet-coordinator signet signet-agent bench_alarm_books
   /usr/bin/python3 "$root/tests/bench/features.py" --build "$root/build/$bench_preset" "$@"
 }
 
@@ -118,7 +118,7 @@ predict --rows 20 --old 2000
 rounds --dimensions 10000 --seconds 0.2 --repeats 1 --peer --keys --json REPORT
 large --parameters 100000 --rounds 20 --json REPORT
 nights --megabytes 10 --sounds 40 --days 10 --json REPORT
-features --sizes 0.05 --only start/|/long|/npy|/anomalies|private|carry|dense10k$ --json REPORT
+features --sizes 0.05 --only start/|/long|/npy|/anomalies|private|carry|alarms/|dense10k$ --json REPORT
 page --seconds 1 --repeats 1 --starts 1 --json REPORT
 fleet --agents 20 --dimension 10000 --seconds 1 --quick --json REPORT
 QUICK
