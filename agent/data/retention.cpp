@@ -90,7 +90,7 @@ void Retention::select_newest() {
 
 /// A file that the job cannot read has none.
 bool Retention::has_marked_rows(const File& file, const LogPeriods& periods, const Source& source) {
-  const PeriodFinder finder = periods.finder_of(source);
+  const PeriodFinder finder = periods.finder_of_trained(source);
   if (finder.empty()) return false;
   const auto& survey = survey_of(file);
   if (!survey || !survey->oldest_ms) return false;
@@ -98,9 +98,12 @@ bool Retention::has_marked_rows(const File& file, const LogPeriods& periods, con
 }
 
 Status Retention::select_marked(const std::vector<Source>& files) {
-  if (!takes_labels_from_periods(spec_)) return {};
-  const LogPeriods periods(spec_, files, machine_, LogPeriods::Use::Labels);
-  if (!periods.problem()) return periods.problem();
+  const bool has_labels = takes_labels_from_periods(spec_);
+  if (!has_labels && spec_.series.derive != Derive::Running) return {};
+  const LogPeriods periods(spec_, files, machine_,
+                           has_labels ? LogPeriods::Use::Labels : LogPeriods::Use::LeaveOut);
+  // An anomaly job only minds a broken table once its log has shown a date.
+  if (has_labels && !periods.problem()) return periods.problem();
   for (File& file : files_)
     file.is_marked = !file.selected && has_marked_rows(file, periods, files[file.by_name]);
   return {};

@@ -87,6 +87,20 @@ TEST_CASE("data.keep keeps a labelled period and a day around it", "[periods]") 
   }
 }
 
+TEST_CASE("data.keep keeps only the normal periods of an anomaly job", "[periods]") {
+  const MarkedLog log;
+  log.mark(log.line(100, 103, "normal") + log.line(250, 260, "clog"));
+  DataSpec job = job_of(false);
+  job.series.rows = 8;
+  job.series.derive = Derive::Running;
+  for (const KeepRules keep : {KeepRules{.age = hours(48)}, KeepRules{.samples = 48}}) {
+    const auto data = BoardData(log.folder.path(), "", keep).load(job);
+    REQUIRE(data);
+    CHECK((*data)->size() == 24 + 3 + 24 + 48);
+    CHECK(std::ranges::count((*data)->origins().marks.is_marked, true) == 3);
+  }
+}
+
 TEST_CASE("data.delete_old spares the files of a labelled period, whichever job runs",
           "[periods]") {
   for (const bool faults : {true, false})
