@@ -135,7 +135,8 @@ BoardData::Filter episode_filter(const BoardModels& files, const Job& job) {
   if (job.data.series.derive != Derive::Running || !files.current(job.name)) return {};
   return [files, job, logged = 0U](const Dataset& data) mutable -> Result<BoardSamples> {
     auto in_use = read_stored(files.current(job.name));
-    if (!in_use || !can_find_episodes(in_use->model.card, job)) return board_samples(data);
+    if (!in_use || is_provisional(*in_use) || !can_find_episodes(in_use->model.card, job))
+      return board_samples(data);
     LeftOut left_out;
     auto normal = normal_rows(std::move(in_use->model), data, left_out);
     if (std::exchange(logged, left_out.percent) != left_out.percent)
