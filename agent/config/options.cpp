@@ -188,8 +188,6 @@ AgentCommand predict_command(const PredictArguments& arguments, FollowOptions fo
   follow.once = !arguments.data.empty();
   if (options->last && !follow.once)
     return wrong("--last needs DATA, because a followed log has no last row");
-  if (options->alarms && !follow.once)
-    return wrong("--alarms needs DATA; without it, each new sample gets its own line");
   if (follow.once && (follow.path || follow.mqtt || follow.name))
     return wrong(follow.path
                      ? "a DATA argument cannot be combined with --follow; give only one path, "

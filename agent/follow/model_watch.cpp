@@ -62,6 +62,8 @@ Result<ServedModel> ModelWatch::load() {
   Predictor predictor(std::move(*model));
   const auto threshold = find_threshold(options_, io_, predictor);
   if (!threshold) return threshold.error();
+  if (auto usable = check_alarms(options_, predictor.card(), *threshold); !usable)
+    return usable.error();
   std::string origin = origin_text(options_.model, predictor.card());
   return ServedModel{std::move(predictor), *threshold, std::move(origin)};
 }

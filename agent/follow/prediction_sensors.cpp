@@ -11,6 +11,8 @@
 namespace signet {
 namespace {
 
+constexpr std::size_t kGroupBytesMax = 200;
+
 /// Names stay readable, and other texts cannot add levels or wildcards.
 std::string topic_level(const std::string& text) {
   return is_name(text) ? text : topic_part(text);
@@ -36,13 +38,21 @@ std::string unit_of(const ModelCard& card, const std::string& target) {
 
 }  // namespace
 
-PredictionSensors::PredictionSensors(std::string board, std::string job)
+PredictionSensors::PredictionSensors(std::string board, std::string job, bool has_only_alarms)
     : board_(std::move(board)),
       job_(std::move(job)),
       prefix_("signet/" + topic_level(board_) + "/" + topic_level(job_)),
-      device_("signet_predict_" + topic_part(board_) + "_-" + topic_part(job_)) {}
+      device_("signet_predict_" + topic_part(board_) + "_-" + topic_part(job_)),
+      has_only_alarms_(has_only_alarms) {}
 
-void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat& format) {
+std::vector<PredictionSensors::Sensor> PredictionSensors::sensors_of_alarms(const ModelCard& card) {
+  if (card.model.loss == LossKind::Reconstruction)
+    return {{"alarm", Kind::Alarm}, {"causes", Kind::Names}};
+  return {{"alarm", Kind::Alarm}, {"class", Kind::Text}};
+}
+
+std::vector<PredictionSensors::Sensor> PredictionSensors::sensors_of_predictions(
+    const ModelCard& card, const PredictionFormat& format) {
   std::vector<Sensor> sensors;
   switch (card.model.loss) {
     case LossKind::SoftmaxCrossEntropy:
@@ -74,6 +84,12 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
             {{"threshold", Kind::Number}, {"alarm", Kind::Alarm}, {"causes", Kind::Names}});
       break;
   }
+  return sensors;
+}
+
+void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat& format) {
+  std::vector<Sensor> sensors =
+      has_only_alarms_ ? sensors_of_alarms(card) : sensors_of_predictions(card, format);
   const bool has_groups = !card.data.series.group_column.empty();
   changed_ = changed_ || sensors != sensors_ || has_groups != has_groups_;
   if (std::exchange(has_groups_, has_groups) != has_groups) groups_.clear();
@@ -85,14 +101,13 @@ void PredictionSensors::set_model(const ModelCard& card, const PredictionFormat&
 }
 
 std::string PredictionSensors::topic_of(const std::string& group) const {
-  return group.empty() ? topic() : topic() + "/" + topic_level(group);
+  return group.empty() ? topic() : topic() + "/" + topic_level(group.substr(0, kGroupBytesMax));
 }
 
 MqttMessage PredictionSensors::prediction(const std::string& group, std::string json) {
-  constexpr std::size_t name_bytes_max = 200;
-  const std::string name = group.substr(0, name_bytes_max);
+  const std::string name = group.substr(0, kGroupBytesMax);
   if (groups_.size() < kGroupsMax && groups_.insert(name).second) changed_ = true;
-  return {topic_of(name), std::move(json), groups_.contains(name)};
+  return {topic_of(name), std::move(json), groups_.contains(name), has_only_alarms_};
 }
 
 std::string PredictionSensors::configuration_topic(const Sensor& sensor,

@@ -21,10 +21,14 @@ class PredictionSensors {
   /// Further groups get no sensors, and their predictions are not retained.
   static constexpr std::size_t kGroupsMax = 256;
 
-  PredictionSensors(std::string board, std::string job);
+  /// With `has_only_alarms`, the messages are the starts and ends of alarms.
+  PredictionSensors(std::string board, std::string job, bool has_only_alarms = false);
+
+  bool has_only_alarms() const { return has_only_alarms_; }
 
   /// The topic of predictions that have no group.
-  std::string topic() const { return prefix_ + "/prediction"; }
+  std::string topic() const { return prefix_ + (has_only_alarms_ ? "/alarm" : "/prediction"); }
+  std::string topic_of(const std::string& group) const;
   std::string availability_topic() const { return prefix_ + "/availability"; }
   /// Matches the topics of the configurations of this device, for all models.
   std::string configurations_filter() const { return "homeassistant/+/" + device_ + "/+/config"; }
@@ -50,7 +54,9 @@ class PredictionSensors {
     bool operator==(const Sensor&) const = default;
   };
 
-  std::string topic_of(const std::string& group) const;
+  static std::vector<Sensor> sensors_of_predictions(const ModelCard& card,
+                                                    const PredictionFormat& format);
+  static std::vector<Sensor> sensors_of_alarms(const ModelCard& card);
   std::string configuration_topic(const Sensor& sensor, const std::string& object) const;
   MqttMessage configuration(const Sensor& sensor, const std::string& group) const;
   bool is_of_model(const std::string& topic) const;
@@ -60,6 +66,7 @@ class PredictionSensors {
   std::set<std::string> groups_;
   std::set<std::string> announced_;  // topics of configurations
   std::set<std::string> retained_;   // the same, also of earlier processes
+  bool has_only_alarms_;
   bool has_groups_ = false, changed_ = false;
 };
 

@@ -74,8 +74,10 @@ bool PredictionService::wait_for_model() {
   }
   const std::string& job = model->predictor.card().job;
   if (setup_.broker)
-    publisher_.emplace(*setup_.broker, PredictionSensors(setup_.board, job.empty() ? "model" : job),
-                       !model->predictor.card().data.series.forecasts());
+    publisher_.emplace(
+        *setup_.broker,
+        PredictionSensors(setup_.board, job.empty() ? "model" : job, setup_.options.alarms),
+        !model->predictor.card().data.series.forecasts());
   use(std::move(*model));
   return true;
 }
@@ -205,7 +207,9 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   const WrittenTime otherwise = local_time(time_ms);
   std::vector<SamplePlace> as_logged = alarms_.is_active() ? places : std::vector<SamplePlace>();
   for (SamplePlace& place : places)
-    if (!place.time || place.time->is_ambiguous()) place.time = otherwise;
+    if (!place.time || place.time->is_ambiguous() ||
+        (setup_.options.alarms && !place.time->has_date))
+      place.time = otherwise;
   if (format_.file) format_.file = file;
   for (const SamplePlace& place : places) recalled_.erase(place.group);
   note_doubts(features, places);
@@ -214,10 +218,14 @@ void PredictionService::answer(const std::string& file, std::vector<float> featu
   note_last_values(predictions, places);
   note_lacks(predictions, places);
   answers_ += places.size();
-  if (publisher_) publish(predictions, places);
-  // The journal would keep each of them on the memory card.
-  if (!publisher_ || !manager_.present())
-    print(prediction_lines(card(), format_, predictions, places));
+  if (setup_.options.alarms) {
+    tell_alarms(predictions, places);
+  } else {
+    if (publisher_) publish(predictions, places);
+    // The journal would keep each of them on the memory card.
+    if (!publisher_ || !manager_.present())
+      print(prediction_lines(card(), format_, predictions, places));
+  }
   report_outage(steady_now());
 }
 
@@ -347,9 +355,23 @@ void PredictionService::publish(const Predictions& predictions,
   has_forecast_ = true;
 }
 
+void PredictionService::tell_alarms(const Predictions& predictions,
+                                    std::span<const SamplePlace> places) {
+  std::string lines;
+  for (const AlarmNotice& notice : notices_.add(card(), predictions, places)) {
+    if (publisher_) publisher_->publish(notice.group, notice_message(card(), notice));
+    lines += notice_line(card(), format_, notice);
+  }
+  if (!lines.empty()) print(lines);
+  if (!publisher_) return;
+  for (const SamplePlace& place : places)
+    if (!notices_.is_open(place.group)) publisher_->end_earlier_alarm(place.group);
+}
+
 /// A new header precedes lines whose columns have changed with the model.
 void PredictionService::print(const std::string& text) {
-  const std::string header = prediction_header(card(), format_);
+  const std::string header =
+      setup_.options.alarms ? notice_header(card(), format_) : prediction_header(card(), format_);
   const auto written =
       setup_.io.write(std::exchange(header_, header) == header ? text : header + text);
   if (!written) setup_.io.fail(written.error().message);

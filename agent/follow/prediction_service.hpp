@@ -20,6 +20,7 @@
 #include "agent/follow/publisher.hpp"
 #include "core/platform/process/service.hpp"
 #include "core/platform/process/signals.hpp"
+#include "core/predict/alarms/alarm_notices.hpp"
 #include "core/predict/answer_stream.hpp"
 
 namespace signet {
@@ -88,6 +89,7 @@ class PredictionService {
   void note_lacks(const Predictions& predictions, std::span<const SamplePlace> places);
   std::string status_text() const;
   void print(const std::string& text);
+  void tell_alarms(const Predictions& predictions, std::span<const SamplePlace> places);
   void publish(const Predictions& predictions, const std::vector<SamplePlace>& places);
   void publish_recalled();
   void note_doubts(std::span<const float> features, std::span<const SamplePlace> places);
@@ -108,6 +110,7 @@ class PredictionService {
   std::string outage_;  // why there are no predictions, as last reported
   PredictionFormat format_;
   AnswerStream stream_;
+  AlarmNotices notices_;  // for --alarms
   ForecastRecord record_{setup_.options, stream_.intervals(),
                          [this](const std::string& text) { warn(text); }};
   AlarmRecord alarms_{setup_.options, setup_.io.files,

@@ -17,7 +17,6 @@ namespace signet {
 
 namespace {
 
-constexpr int kKeepAlive = 30;  // seconds
 constexpr int kTurnMost = 200;  // ms
 constexpr int kSubscriptionRefused = 0x80;
 
@@ -46,6 +45,10 @@ MqttClient::MqttClient(const BrokerAddress& broker, const std::string& id,
   });
   mosquitto_disconnect_callback_set(handle_, [](mosquitto* /*handle*/, void* self, int /*code*/) {
     static_cast<MqttClient*>(self)->connected_ = false;
+  });
+  mosquitto_publish_callback_set(handle_, [](mosquitto* /*handle*/, void* self, int request) {
+    std::erase_if(static_cast<MqttClient*>(self)->unacknowledged_,
+                  [request](const auto& sent) { return sent.first == request; });
   });
   // Only its log distinguishes this from other errors of TLS.
   mosquitto_log_callback_set(handle_, [](mosquitto* /*handle*/, void* self, int level,
@@ -87,8 +90,9 @@ bool MqttClient::note(int outcome) {
 }
 
 // mosquitto_connect_async() only tries the first address, and with TLS does not notice a refusal.
-bool MqttClient::connect() {
-  return note(mosquitto_connect(handle_, broker_.host.c_str(), broker_.port, kKeepAlive));
+bool MqttClient::connect(std::chrono::seconds keep_alive) {
+  return note(mosquitto_connect(handle_, broker_.host.c_str(), broker_.port,
+                                static_cast<int>(keep_alive.count())));
 }
 
 bool MqttClient::process() {
@@ -103,7 +107,7 @@ bool MqttClient::process_until(int wake) {
 }
 
 bool MqttClient::is_sending() const {
-  return mosquitto_want_write(handle_) || unconfirmed_ > 0;
+  return mosquitto_want_write(handle_) || unconfirmed_ > 0 || !unacknowledged_.empty();
 }
 
 std::string MqttClient::error_text() const {
@@ -130,9 +134,21 @@ std::string MqttClient::error_text() const {
 }
 
 void MqttClient::publish(const MqttMessage& message) {
-  mosquitto_publish(handle_, nullptr, message.topic.c_str(),
-                    static_cast<int>(message.payload.size()), message.payload.data(), 0,
-                    message.retained);
+  int request = 0;
+  const int outcome = mosquitto_publish(
+      handle_, &request, message.topic.c_str(), static_cast<int>(message.payload.size()),
+      message.payload.data(), message.must_arrive ? 1 : 0, message.retained);
+  // No connection can send a message with an invalid topic or size.
+  const bool is_invalid = outcome == MOSQ_ERR_INVAL || outcome == MOSQ_ERR_MALFORMED_UTF8 ||
+                          outcome == MOSQ_ERR_PAYLOAD_SIZE;
+  if (message.must_arrive && !is_invalid) unacknowledged_.emplace_back(request, message);
+}
+
+std::vector<MqttMessage> MqttClient::take_unacknowledged() {
+  std::vector<MqttMessage> messages;
+  for (auto& [request, message] : std::exchange(unacknowledged_, {}))
+    messages.push_back(std::move(message));
+  return messages;
 }
 
 void MqttClient::subscribe(const std::string& filter) {

@@ -1,8 +1,10 @@
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/mqtt/broker_address.hpp"
@@ -26,18 +28,21 @@ class MqttClient {
 
   /// Tries each address of the host, and blocks until one accepts or all have failed. process()
   /// does the handshakes of TLS and MQTT.
-  bool connect();
+  bool connect(std::chrono::seconds keep_alive);
   /// Sends and receives for up to 200 ms. Returns false if the connection or its attempt has
   /// failed.
   bool process();
   /// Like process(), but returns as soon as the descriptor `wake` is readable.
   bool process_until(int wake);
   bool connected() const { return connected_; }
-  /// True if messages are waiting to be sent.
+  /// True if messages are waiting to be sent or acknowledged.
   bool is_sending() const;
   /// Error of the last connect() or process() that returned false.
   std::string error_text() const;
   void publish(const MqttMessage& message);
+  std::size_t unacknowledged_count() const { return unacknowledged_.size(); }
+  /// The messages that must arrive, and may not have.
+  std::vector<MqttMessage> take_unacknowledged();
   void subscribe(const std::string& filter);
   /// Ends all subscriptions. is_sending() is true until the broker has confirmed that.
   void unsubscribe();
@@ -62,6 +67,7 @@ class MqttClient {
   std::vector<std::string> refused_filters_;
   int unconfirmed_ = 0;  // requests to unsubscribe
   std::vector<MqttMessage> received_;
+  std::vector<std::pair<int, MqttMessage>> unacknowledged_;  // with the ids of their requests
 };
 
 /// True if `text` is a topic, possibly with the wildcards + and #.

@@ -11,6 +11,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/random.hpp"
 #include "core/base/text.hpp"
+#include "core/mqtt/keep_alive.hpp"
 #include "core/mqtt/mqtt_client.hpp"
 #include "core/platform/clock.hpp"
 #include "core/platform/files/files.hpp"
@@ -24,8 +25,12 @@ namespace {
 constexpr Duration kMessagesEvery = std::chrono::seconds(5), kCloseMax = std::chrono::seconds(3);
 constexpr Duration kRetryFirst = std::chrono::seconds(1), kRetryMost = std::chrono::minutes(1);
 constexpr Duration kHandshakePause = std::chrono::milliseconds(20);
-// For brokers that do not let the link read its availability.
-constexpr Duration kAvailabilityEvery = std::chrono::minutes(1);
+constexpr Duration kMeteredRetryMost = std::chrono::minutes(15);
+// Without an acknowledgement for so long, a connection counts as lost.
+constexpr Duration kAcknowledgementMax = std::chrono::seconds(30);
+// The will of an earlier connection may come late. If the broker does not let the link read its
+// availability, the link repeats it after this time, and then less and less often.
+constexpr Duration kRepeatFirst = std::chrono::minutes(1), kRepeatMost = std::chrono::hours(24);
 constexpr unsigned kShortConnectionsMax = 3;
 
 const char* availability_text(bool online) {
@@ -71,6 +76,8 @@ struct MqttLink::Shared {
   // The thread.
   void run();
   void run_connection();
+  void await_retry();
+  bool is_answered(const MqttClient& client);
   void on_connected(MqttClient& client);
   void on_failure(const std::string& why, bool was_connected);
   void announce(MqttClient& client, bool online);
@@ -80,7 +87,11 @@ struct MqttLink::Shared {
   void log_failure(const std::string& why, bool was_connected);
 
   std::string logged;  // last error in the log
-  Duration retry_wait = kRetryFirst;
+  KeepAlive keep_alive{setup.is_metered};
+  std::vector<MqttMessage> unacknowledged;  // of the last connection
+  std::size_t awaited = 0;                  // acknowledgements
+  Instant acknowledgement_due{};
+  Duration retry_wait = kRetryFirst, repeat_wait = kRepeatFirst;
   Instant connected_at{}, announcement_due{};
   bool announced = false;          // the availability that was sent last
   unsigned short_connections = 0;  // in succession
@@ -92,14 +103,17 @@ void MqttLink::Shared::on_connected(MqttClient& client) {
     log_info("{} through {}", setup.activity, setup.broker.text());
     logged = "";
   }
+  repeat_wait = kRepeatFirst;
   announce(client, available);
   if (has_availability()) client.subscribe(setup.availability_topic);
   for (const std::string& filter : setup.filters) client.subscribe(filter);
+  for (const MqttMessage& message : std::exchange(unacknowledged, {})) client.publish(message);
 }
 
 void MqttLink::Shared::announce(MqttClient& client, bool online) {
   announced = online;
-  announcement_due = steady_now() + kAvailabilityEvery;
+  announcement_due = steady_now() + repeat_wait;
+  repeat_wait = std::min(2 * repeat_wait, kRepeatMost);
   if (has_availability()) client.publish({setup.availability_topic, availability_text(online)});
 }
 
@@ -112,8 +126,9 @@ void MqttLink::Shared::receive(MqttClient& client) {
     const std::lock_guard lock(messages_mutex);
     if (message.topic != setup.availability_topic) {
       if (setup.receive) setup.receive(message);
-    } else if (message.payload != availability_text(announced)) {
-      announcement_due = {};  // The will of an earlier connection has come late.
+    } else {
+      // Another text is the will of an earlier connection, which has come late.
+      announcement_due = message.payload == availability_text(announced) ? kNever : Instant();
     }
   }
 }
@@ -130,9 +145,9 @@ void MqttLink::Shared::run_connection() {
   const MqttMessage will{setup.availability_topic, availability_text(false)};
   MqttClient client(setup.broker, has_availability() ? client_id(will.topic) : "",
                     has_availability() ? std::optional(will) : std::nullopt);
-  bool was_connected = false, works = client.connect();
+  bool was_connected = false, works = client.connect(keep_alive.time());
   Instant next{};
-  while (works && !is_closing()) {
+  while (works && is_answered(client) && !is_closing()) {
     works = client.connected() ? client.process_until(waker.descriptor()) : client.process();
     waker.drain();
     receive(client);
@@ -148,7 +163,31 @@ void MqttLink::Shared::run_connection() {
     send(client, all);
     next = steady_now() + kMessagesEvery;
   }
-  works ? send_last_messages(client) : on_failure(client.error_text(), was_connected);
+  if (works && is_closing()) return send_last_messages(client);
+  if (was_connected) {
+    unacknowledged = client.take_unacknowledged();
+    keep_alive.note_lost_connection(steady_now() - connected_at);
+  }
+  on_failure(works ? "no answer" : client.error_text(), was_connected);
+}
+
+/// False if an acknowledgement is overdue. A ping would take minutes to show that.
+bool MqttLink::Shared::is_answered(const MqttClient& client) {
+  const std::size_t count = client.unacknowledged_count();
+  if (std::exchange(awaited, count) != count)
+    acknowledgement_due = steady_now() + kAcknowledgementMax;
+  return count == 0 || steady_now() < acknowledgement_due;
+}
+
+/// New messages shorten the long waits of a metered link.
+void MqttLink::Shared::await_retry() {
+  pause(std::min(retry_wait, kRetryMost));
+  if (retry_wait > kRetryMost) {
+    std::unique_lock lock(mutex);
+    changed.wait_for(lock, retry_wait - kRetryMost, [this] { return closing || requested; });
+  }
+  requested = false;  // A new connection asks for all messages.
+  retry_wait = std::min(2 * retry_wait, setup.is_metered ? kMeteredRetryMost : kRetryMost);
 }
 
 /// Two links with one client id replace each other's connections. They then do so less and less
@@ -191,8 +230,7 @@ void MqttLink::Shared::send_last_messages(MqttClient& client) {
 void MqttLink::Shared::run() {
   while (!is_closing()) {
     run_connection();
-    pause(retry_wait);
-    retry_wait = std::min<Duration>(2 * retry_wait, kRetryMost);
+    await_retry();
   }
   const std::lock_guard lock(mutex);
   closed = true;
@@ -204,7 +242,11 @@ MqttLink::MqttLink(Setup setup) : shared_(std::make_shared<Shared>(std::move(set
 }
 
 void MqttLink::wake() {
-  shared_->requested = true;
+  {
+    const std::lock_guard lock(shared_->mutex);
+    shared_->requested = true;
+  }
+  shared_->changed.notify_all();
   shared_->waker.wake();
 }
 

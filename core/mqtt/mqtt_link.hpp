@@ -28,6 +28,8 @@ class MqttLink {
     /// Takes a message of a subscription. Called on the thread of the link, and not after close().
     std::function<void(const MqttMessage& message)> receive = {};
     bool available = true;  ///< until set_available()
+    /// Saves traffic by rare pings, and by rare attempts to connect unless wake() is called.
+    bool is_metered = false;
   };
   explicit MqttLink(Setup setup);
   ~MqttLink() { close(false); }

@@ -6,7 +6,8 @@ namespace signet {
 
 struct MqttMessage {
   std::string topic, payload;
-  bool retained = true;  ///< the broker sends it to later subscribers as well
+  bool retained = true;      ///< the broker sends it to later subscribers as well
+  bool must_arrive = false;  ///< it is repeated until the broker acknowledges it (QoS 1)
 
   bool operator==(const MqttMessage&) const = default;
 };

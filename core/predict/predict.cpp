@@ -53,9 +53,8 @@ class Run final : public SampleSink {
   ExitCode go() {
     const auto threshold = find_threshold(options_, io_, predictor_);
     if (!threshold) return fail(ExitCode::Data, threshold.error());
-    if (options_.alarms && !*threshold && !names_faults(card()))
-      return fail(ExitCode::Configuration,
-                  {ErrorKind::Missing, "--alarms: the model has no threshold; give --normal FILE"});
+    if (auto usable = check_alarms(options_, card(), *threshold); !usable)
+      return fail(ExitCode::Configuration, usable.error());
     format_.threshold = *threshold;
     stream_.use(predictor_, {options_.coverage, *threshold, options_.fixed_threshold});
     std::vector<std::string> named{options_.data};
@@ -311,6 +310,12 @@ Status check_options(const PredictOptions& options, const ModelCard& card) {
                     "leave out --alarms, or train a job made with `signet init --anomalies` or "
                     "`--faults`");
   return options.coverage ? check_coverage(card, *options.coverage, options.model) : Status();
+}
+
+Status check_alarms(const PredictOptions& options, const ModelCard& card,
+                    std::optional<double> threshold) {
+  if (!options.alarms || threshold || names_faults(card)) return {};
+  return Error{ErrorKind::Missing, "--alarms: the model has no threshold; give --normal FILE"};
 }
 
 ExitCode predict(const PredictOptions& options, const PredictIo& io) {

@@ -52,6 +52,10 @@ Result<TrainedModel> load_model(const PredictOptions& options, const PredictIo& 
 /// Fails if the model cannot follow `coverage` or `known`. Errors name its file.
 Status check_options(const PredictOptions& options, const ModelCard& card);
 
+/// Fails if `options.alarms` needs a threshold, and there is none.
+Status check_alarms(const PredictOptions& options, const ModelCard& card,
+                    std::optional<double> threshold);
+
 /// Writes a prediction for each sample. Tables are read while they arrive: each line gives its
 /// output immediately. An invalid line causes a warning and a line of empty fields, and the exit
 /// code is Data. The exit code is Configuration if the model cannot be used.

@@ -12,6 +12,7 @@
 #include "core/data/settings/media_words.hpp"
 #include "core/data/settings/steps.hpp"
 #include "core/predict/alarms/alarm_list.hpp"
+#include "core/predict/alarms/alarm_notices.hpp"
 #include "core/predict/alarms/fault_alarms.hpp"
 #include "core/predict/forecasts/forecast_steps.hpp"
 
@@ -332,6 +333,17 @@ std::vector<Field> alarm_fields(const ModelCard& card, const FaultAlarm& alarm) 
                      Field{"rows", std::to_string(alarm.rows)}});
 }
 
+std::vector<Field> notice_fields(const ModelCard& card, const AlarmNotice& notice, bool is_json) {
+  const auto& [is_start, from, to, rows, group, fault, score, causes] = notice;
+  std::vector<Field> fields =
+      names_faults(card)
+          ? alarm_fields(card, FaultAlarm{from, to, group, 0, fault, rows})
+          : alarm_fields(card, AnomalyAlarm{from, to, score, causes, group}, is_json);
+  if (is_start) *std::ranges::find(fields, "to", &Field::name) = {"to", ""};
+  if (fields.back().name == "alarm") fields.back().name += '_';
+  return joined({{"alarm", is_start ? "start" : "end", true}}, std::move(fields));
+}
+
 }  // namespace prediction_text_detail
 
 std::string csv_field(std::string_view text) {
@@ -398,6 +410,25 @@ std::string alarm_line(const ModelCard& card, const PredictionFormat& format,
   using namespace prediction_text_detail;
   const std::vector<Field> fields = alarm_fields(card, alarm);
   return format.json ? json_line(fields) : csv_line(fields, csv_value);
+}
+
+std::string notice_header(const ModelCard& card, const PredictionFormat& format) {
+  using namespace prediction_text_detail;
+  if (format.json) return "";
+  return csv_line(notice_fields(card, {}, false),
+                  [](const Field& field) { return csv_field(field.name); });
+}
+
+std::string notice_line(const ModelCard& card, const PredictionFormat& format,
+                        const AlarmNotice& notice) {
+  using namespace prediction_text_detail;
+  const std::vector<Field> fields = notice_fields(card, notice, format.json);
+  return format.json ? json_line(fields) : csv_line(fields, csv_value);
+}
+
+std::string notice_message(const ModelCard& card, const AlarmNotice& notice) {
+  using namespace prediction_text_detail;
+  return json_object(notice_fields(card, notice, true));
 }
 
 std::string prediction_message(const ModelCard& card, const PredictionFormat& format,

@@ -13,6 +13,7 @@
 namespace signet {
 
 struct AnomalyAlarm;  // core/predict/alarms/alarm_list.hpp
+struct AlarmNotice;   // core/predict/alarms/alarm_notices.hpp
 struct FaultAlarm;    // core/predict/alarms/fault_alarms.hpp
 
 /// Format of the predictions.
@@ -51,6 +52,14 @@ std::string alarm_line(const ModelCard& card, const PredictionFormat& format,
                        const AnomalyAlarm& alarm);
 std::string alarm_line(const ModelCard& card, const PredictionFormat& format,
                        const FaultAlarm& alarm);
+
+/// The same for `predict --follow --alarms`, with the first column "alarm": start or end. A start
+/// has no "to".
+std::string notice_header(const ModelCard& card, const PredictionFormat& format);
+std::string notice_line(const ModelCard& card, const PredictionFormat& format,
+                        const AlarmNotice& notice);
+/// The same as one JSON object.
+std::string notice_message(const ModelCard& card, const AlarmNotice& notice);
 
 /// Home Assistant stores the attributes of a sensor only up to this size.
 inline constexpr std::size_t kAttributeBytesMax = 16'384;

@@ -43,7 +43,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   set(programs $<TARGET_FILE_DIR:signet-agent> $<TARGET_FILE_DIR:signet-coordinator> $<TARGET_FILE_DIR:signet>)
   # The quick suite's fleet of real processes with keys.
   signet_add_script("broker: first_model" broker/first_model_test.py ${programs})
-  foreach(script health home_assistant predictions recording)
+  foreach(script alarms health home_assistant predictions recording)
     signet_add_script("broker: ${script}" broker/${script}_test.py ${programs} LONG)
   endforeach()
   signet_add_script("board_data: data.memory bounds each kind of job" data/memory_test.py ${programs} LONG REAL_TIME
