@@ -44,9 +44,8 @@ class ModelPage(unittest.TestCase):
             self.run_block(folder, "sh", f"bash '{ROOT}/tests/cli/model_page_models.sh' {at}")
             out["continue"] = self.run_block(folder, "sh", "signet evaluate state-4.safetensors more/test")
             for name, language, text, _ in blocks:
-                # A service's folder is one of this test's; and nobody waits for readings without an end.
+                # A service's folder is one of this test's.
                 text = text.replace("sudo ", "").replace("/var/lib/signet-agent", os.path.join(folder, "board"))
-                text = re.sub(r"tail [^|]* -f \S+", r"(timeout 2 \g<0> || true)", text)
                 out[name] = self.run_block(folder, language, text)
             self.check(folder, out)
 
@@ -59,7 +58,8 @@ class ModelPage(unittest.TestCase):
         self.assertEqual(out.get("python", "[1 2]\n"), "[1 2]\n")
         self.assertGreater(float(re.search(r"accuracy +([\d.]+) %", out["continue"]).group(1)), 97)
         self.assertIn("score,anomaly,most_different\n", out["detect"])
-        self.assertGreater(out["watch"].count('"anomaly": 1'), 1000)
+        piped = self.run_block(folder, "sh", "cat readings.csv | signet-agent predict normal.safetensors --json")
+        self.assertGreater(piped.count('"anomaly": 1'), 1000)
         # The last model that the boards took part in has a class more than these readings.
         self.assertEqual(len(out["board"].splitlines()), 2001)
         self.assertRegex(out["board"], "^class,probability\n")
