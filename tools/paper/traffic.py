@@ -22,9 +22,9 @@ CODINGS = {IN_FOUR_BITS: "--four-bits", EDEN: "--eden"}
 FIRST_RATE, FIRST_MOMENTUM = 0.63, 0.5  # others follow, see Study.tune()
 # The numbers of rounds, around those with which a method reaches the goal.
 LADDERS = {
-    "equal": {OURS: [30, 40, 60, 100], ROTATED: [7, 10, 14, 18, 25],
+    "equal": {OURS: [30, 40, 60, 100], ROTATED: [5, 6, 7, 10, 14],
               IN_FOUR_BITS: [3, 4, 5, 7], EDEN: [4, 5, 6, 7, 8, 10]},
-    "dirichlet:1": {OURS: [40, 60, 80, 100], ROTATED: [10, 14, 18, 25, 30],
+    "dirichlet:1": {OURS: [40, 60, 80, 100], ROTATED: [6, 8, 10, 14, 18],
                     IN_FOUR_BITS: [5, 7, 10, 14], EDEN: [10, 14, 18, 25]},
     "dirichlet:0.1": {OURS: [70, 100, 140, 200], ROTATED: [30, 50, 70, 100],
                       IN_FOUR_BITS: [50, 100, 140, 250], EDEN: [50, 100, 250, 333, 500]},

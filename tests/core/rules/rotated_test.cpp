@@ -126,7 +126,7 @@ TEST_CASE("local steps stay short where the gradient vanishes but the carry does
   };
   REQUIRE(fleet.vote(0));
   CHECK(moved > 0);
-  // Ten steps of at most sqrt(3) step / (3 sqrt(10)) each.
+  // A rate that followed only the gradient would move y millions of times as far.
   CHECK(moved < 1.83 * double{fleet.terms().step});
 }
 
