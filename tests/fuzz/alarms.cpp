@@ -71,7 +71,8 @@ AlarmDesk some_desk() {
 // The messages and files about alarms and marks, and the operator's requests and answers.
 void fuzz_alarms(ByteView input) {
   using namespace alarms_detail;
-  AlarmDesk desk = some_desk();
+  static const AlarmDesk start = some_desk();
+  AlarmDesk desk = start;
   if (const auto message = decode_model_message(input)) {
     const auto again = decode_model_message(encode_model_message(*message));
     SIGNET_CHECK(again && *again == *message, "a decoded message is encoded without a loss");
@@ -84,7 +85,7 @@ void fuzz_alarms(ByteView input) {
     if (const auto* order = std::get_if<MarkOrder>(&**request))
       if (const auto mark = mark_of(*order))
         if (const auto book = desk.with_mark("ada", *mark, kNow)) desk.put("ada", *book);
-  check_desk(desk);
+  if (desk.books() != start.books()) check_desk(desk);
   static_cast<void>(read_alarms(to_text(input)));
   static_cast<void>(read_marks_answer(to_text(input)));
 }

@@ -3,8 +3,10 @@
 
     tests/lifecycle/laptop_test.py build/dev"""
 
+import datetime
 import glob
 import os
+import random
 import shlex
 import shutil
 import signal
@@ -135,6 +137,34 @@ class Week(LaptopCase):
         self.check_knowledge("after the leak")
         self.assertEqual(glob.glob(self.fleet.path("west", "data", "*.labels")), [])
         self.assertIn("model.periods: 1 period", self.label("west"))
+
+
+class Groups(LaptopCase):
+    def test_the_printed_command_marks_one_machine_of_a_log_in_utc(self) -> None:
+        dice, names = random.Random(1), ("-a=1", "it's b")
+
+        def rows(first: int, end: int, odd: range = range(0)) -> str:
+            times = (datetime.datetime(2026, 1, 1) + datetime.timedelta(minutes=n) for n in range(first, end))
+            return "".join(f"{time.isoformat()}Z,{name},{dice.gauss(10 + 12 * (n in odd and name == names[0]), 1):.2f},"
+                           f"{dice.gauss(5, 1):.2f}\n" for n, time in enumerate(times, first) for name in names)
+
+        self.open()
+        self.add("west", text="time,pump,flow,bar\n" + rows(0, 2 * DAY))
+        job = self.fleet.signet("init", self.fleet.log("west"), "--name", "j", "--anomalies", "--agents", "1").stdout
+        self.assertIn('group = "pump"', job)
+        write(self.fleet.path("job.toml"), job)
+        self.night()
+        self.predict("west")
+        with open(self.fleet.log("west"), "a", encoding="utf-8") as file:
+            file.write(rows(2 * DAY, 2 * DAY + 300, range(2 * DAY + 60, 2 * DAY + 90)))
+        alarm, = self.await_alarms("west", 1)
+        self.assertEqual((alarm["group"], alarm["from"][:19], alarm["columns"][0]),
+                         (names[0], "2026-01-03 01:00:00", "flow"))
+        self.paste(alarm["confirm"])
+        self.night()
+        self.assertEqual(self.marks("west"), [("fault", "taken")])
+        self.assertTrue(self.board("west")["alarms"][0]["answered"])
+        self.assertRegex(self.fleet.agents["west"].text(), rf"periods: {alarm['rows']} rows left out")
 
 
 class Restarts(LaptopCase):
