@@ -91,11 +91,13 @@ std::optional<ModelRequest> OfferClient::next_request(Instant now) {
     return std::nullopt;
   active_->request_at = now + PieceSize::kRepeatAfter;
   // The board may need no more than the header.
-  if (active_->file->empty())
-    return ModelRequest{active_->offer.id, 0, std::min(piece_.bytes(), PieceSize::kFirst),
-                        job_digest(job_texts_[active_->offer.job])};
-  piece_.requested(now);
-  return ModelRequest{active_->offer.id, active_->file->size(), piece_.bytes()};
+  const bool is_first = active_->file->empty();
+  const std::uint32_t bytes =
+      is_first ? std::min(piece_.bytes(), PieceSize::kFirst) : piece_.bytes();
+  if (bytes == piece_.bytes()) piece_.requested(now);
+  const auto text = job_texts_.find(active_->offer.job);
+  return ModelRequest{active_->offer.id, active_->file->size(), bytes,
+                      is_first && text != job_texts_.end() ? job_digest(text->second) : 0};
 }
 
 void OfferClient::ask_again() {

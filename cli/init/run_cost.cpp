@@ -10,7 +10,7 @@ namespace run_cost_detail {
 
 // Measured in packets with encryption: the hellos, the job and the evaluations of a run; the
 // headers of a round; and an input's summary, scale, name and range.
-constexpr double kRunBytes = 25'000, kRoundBytes = 560, kInputBytes = 100;
+constexpr double kRunBytes = 15'000, kRoundBytes = 560, kInputBytes = 100;
 
 /// A round takes a bit for each parameter in both directions, and the final model four bytes.
 double run_bytes(const Job& job, double parameters) {

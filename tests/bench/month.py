@@ -31,6 +31,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 HOUR_S, DAY_S, NIGHTS, LAPTOP_ON_S = 3600, 86400, 30, 7200
+ALL_ADDRESSES_S = 5400  # kAllRoutesEvery in core/platform/net/dialler.cpp
 REVOKED_ATTEMPTS = 730  # one an hour, after shorter pauses; see tests/agent/session/month_test.cpp
 LAPTOP, BOARD, NAME_SERVER = ["198.51.100.10", "198.51.100.11"], "192.0.2.2", "203.0.113.53"
 
@@ -63,15 +64,16 @@ class Costs:
     def month_with_laptop(self) -> float:
         away_s = DAY_S - LAPTOP_ON_S
         attempts = (away_s - self.falling_asleep_s) / self.pause_s * self.attempt
-        asleep = self.falling_asleep + attempts + away_s / HOUR_S * (self.all_addresses - self.attempt)
+        # Falling asleep includes one look-up of the names, as many as a board makes in a day.
+        asleep = self.falling_asleep + attempts + away_s / ALL_ADDRESSES_S * (len(LAPTOP) - 1) * self.attempt
         return NIGHTS * (self.night_after_sleep + self.idle(LAPTOP_ON_S) + asleep)
 
     def month_waiting(self) -> float:
         return NIGHTS * DAY_S / self.waiting_heartbeat_s * self.waiting_heartbeat
 
     def month_revoked(self) -> float:
-        """Each attempt is one at all addresses, and each of the laptop's denies the key."""
-        return REVOKED_ATTEMPTS * (self.all_addresses + len(LAPTOP) * (self.denied_attempt - self.attempt))
+        """At most, because not each attempt is one at all addresses of the laptop."""
+        return REVOKED_ATTEMPTS * len(LAPTOP) * self.denied_attempt + NIGHTS * self.all_addresses
 
 
 def write_logs(folder: Path) -> None:

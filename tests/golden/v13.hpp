@@ -93,6 +93,7 @@ inline Hello hello() {
 
 inline Welcome welcome() {
   Welcome made;
+  made.job_version = 0;
   made.protocol = 1;
   made.agent = {7};
   made.run = kRun;
@@ -171,7 +172,7 @@ inline std::vector<std::pair<std::string, Message>> messages() {
       {"hello-with-sizes", hello_with_sizes()},
       {"welcome", welcome()},
       {"refuse",
-       Refuse{RefusalReason::NameMismatch, "the key is of cellar", {42}, 1, 1, true, 220}},
+       Refuse{RefusalReason::NameMismatch, "the key is of cellar", {42}, 1, 1, true, 220, 0}},
       {"vote", vote(signs.bytes(), plane.bytes())},
       {"abstention", abstention()},
       {"update", update(signs.bytes(), plane.bytes())},

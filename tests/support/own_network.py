@@ -25,8 +25,10 @@ class OwnNetwork(unittest.TestCase):
                            "resolv.conf": "nameserver 127.0.0.1\noptions timeout:30 attempts:2\n"}.items():
             (self.folder / name).write_text(text)
             self.output("mount", "--bind", name, f"/etc/{name}")
+            self.addCleanup(self.output, "umount", f"/etc/{name}")
         socket.sethostname("desk.lab.example")
         self.output("ip", "link", "add", "radio", "type", "veth", "peer", "name", "router")
+        self.addCleanup(self.output, "ip", "link", "delete", "radio")
         for device in "lo", "radio", "router":
             self.output("ip", "link", "set", device, "up")
         name_server = socket.socket(type=socket.SOCK_DGRAM)

@@ -22,7 +22,10 @@ constexpr Duration kPauseFirst = std::chrono::seconds(1);
 /// Routes and name servers may come later than a new address of the board. Its pauses therefore
 /// begin again, as if the coordinator had been away for this time.
 constexpr Duration kAwayAfterMove = std::chrono::seconds(20);
-constexpr Duration kAllRoutesEvery = std::chrono::hours(1);
+/// Often enough to find a laptop that is on for two hours a day.
+constexpr Duration kAllRoutesEvery = std::chrono::minutes(90);
+/// A far board's name server seldom knows the names that a token holds for the laptop's network.
+constexpr Duration kRetryUnknownNameMax = std::chrono::days(1);
 /// Costly attempts become rare after this time. Until then they may be at a tunnel whose
 /// coordinator sleeps, which looks like another program on the port.
 constexpr Duration kCostlyFor = std::chrono::days(7);
@@ -146,13 +149,19 @@ void Dialler::lost(Instant now) {
 }
 
 void Dialler::failed(Instant now, const Route& route, Failure failure) {
+  using namespace dialler_detail;
   Line* line = find(route);
   if (line == nullptr || is_connected_) return;
   const bool was_accepted = failure != Failure::UnknownName && failure != Failure::NoAnswer;
   line->has_failed = true;
   line->failed_handshakes = was_accepted ? line->failed_handshakes + 1 : 0;
   line->is_rejected = failure == Failure::Rejected || failure == Failure::Denied;
-  if (failure == Failure::UnknownName) line->not_before = now + dialler_detail::kRetryUnknownName;
+  if (failure == Failure::UnknownName) {
+    const bool is_spare = pauses() && has_last() && !is_last(*line);
+    line->unknown_wait = std::clamp(is_spare ? 4 * line->unknown_wait : Duration(),
+                                    kRetryUnknownName, kRetryUnknownNameMax);
+    line->not_before = now + line->unknown_wait;
+  }
   if (!pauses() && failure != Failure::UnknownName) return;
   if (failure == Failure::Denied && !std::exchange(is_denied_, true)) {
     close_all();
@@ -197,6 +206,8 @@ std::vector<Dialler::Order> Dialler::step(Instant now, OwnNetworks networks) {
   const bool has_moved = std::ranges::any_of(
       networks, [this](const OwnNetwork& one) { return std::ranges::count(networks_, one) == 0; });
   networks_ = std::move(networks);
+  if (has_moved)
+    for (Line& line : lines_) line.not_before -= std::exchange(line.unknown_wait, {});
   if (!is_connected_) look_at_pause(now, has_moved);
   if (now >= others_at_) want_others(true);
   for (Line& line : lines_) {
@@ -243,7 +254,7 @@ void Dialler::end_pause(Instant now) {
     if (line.opened && (line.is_rejected || now - *line.opened >= kAttemptMax)) close(line);
     line.is_wanted = is_last(line);
   }
-  const bool wants_all = now >= all_routes_at_ || !last_ || find(last_->route) == nullptr;
+  const bool wants_all = now >= all_routes_at_ || !has_last();
   if (wants_all) all_routes_at_ = now + dialler_detail::kAllRoutesEvery;
   want_others(wants_all);
   if (wants_all && lines_.size() > kAtOnce)
@@ -251,6 +262,10 @@ void Dialler::end_pause(Instant now) {
 }
 
 // --- helpers --------------------------------------------------------------------------------
+
+bool Dialler::has_last() const {
+  return std::ranges::any_of(lines_, [this](const Line& line) { return is_last(line); });
+}
 
 void Dialler::begin_absence(Instant now) {
   away_since_ = now;

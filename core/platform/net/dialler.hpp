@@ -85,6 +85,7 @@ class Dialler {
     unsigned failed_handshakes = 0;
     std::optional<Instant> opened = {};
     Instant not_before = Instant::min();
+    Duration unknown_wait{};  // after the last look-up of its name, if that has failed
   };
 
   Line* find(const Route& route);
@@ -93,6 +94,7 @@ class Dialler {
   bool pauses() const { return !is_connected_ && is_far(); }
   Duration pause(Instant now) const;
   bool is_last(const Line& line) const { return last_ && last_->route == line.route; }
+  bool has_last() const;
   void prefer(const Route& route, bool first);
   void close(Line& line);
   void close_all();

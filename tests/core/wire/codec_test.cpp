@@ -155,7 +155,7 @@ TEST_CASE("a cut-off header is refused at every length", "[core][wire]") {
     const auto frames = encode(message);
     auto views = test::views_of(frames);
     const ByteView header = views[0];
-    for (std::size_t length = 0; length < header.size(); ++length) {
+    for (std::size_t length = 1; length < header.size(); ++length) {
       // A copy of its own, so that a sanitizer sees a read past the end.
       const Bytes cut(header.begin(), header.begin() + static_cast<std::ptrdiff_t>(length));
       views[0] = cut;
@@ -168,6 +168,15 @@ TEST_CASE("a cut-off header is refused at every length", "[core][wire]") {
       }
     }
   }
+}
+
+TEST_CASE("an empty frame is the heartbeat of a far board outside a run", "[core][wire]") {
+  REQUIRE(encode(empty_heartbeat()) == std::vector<Bytes>{Bytes()});
+  const auto decoded = decode(std::vector<ByteView>(1));
+  REQUIRE(decoded);
+  CHECK(std::get<Heartbeat>(*decoded).activity == Activity::Waiting);
+  CHECK(std::get<Heartbeat>(*decoded).quiet_s == 220);
+  CHECK_FALSE(decode(std::vector<ByteView>(2)));
 }
 
 TEST_CASE("flipped bits never do more than change or refuse a message", "[core][wire]") {
@@ -189,7 +198,7 @@ TEST_CASE("flipped bits never do more than change or refuse a message", "[core][
 TEST_CASE("random bytes are no message", "[core][wire]") {
   Rng rng(32);
   for (int trial = 0; trial < 20'000; ++trial) {
-    Bytes garbage(rng.below(200));
+    Bytes garbage(1 + rng.below(200));
     for (auto& b : garbage) b = static_cast<std::byte>(rng.next());
     const ByteView view = garbage;
     CHECK_FALSE(decode(std::span(&view, 1)));

@@ -127,26 +127,36 @@ TEST_CASE("a near board keeps trying, but asks for an unknown name only every te
   CHECK(board.dialler.last()->route.to == kSecond);
 }
 
-TEST_CASE("a far board tries its last address after growing pauses, and the others once an hour",
+TEST_CASE("a far board tries its last address after growing pauses, and the others seldom",
           "[core][platform][dialler]") {
   Board board(kToken, kAway);
   board.meet(kSecond);
   CHECK(board.dialler.is_far());
   board.pass(10min);
   board.tries.clear();
-  for (int minute = 0; minute < 10 * 60; ++minute) {
+  for (int minute = 0; minute < 5 * 24 * 60; ++minute) {
     board.pass(1min);
     board.dialler.restart(board.now);  // as the session does
     board.dialler.retry(board.now);
   }
   CHECK(board.shortest_gap(kSecond) == kFarPauseMax);
   CHECK(board.longest_gap(kSecond) == kFarPauseMax);
-  for (const Endpoint& other : {kFirst, kLocalName, kName}) {
-    CHECK(board.shortest_gap(other) >= 1h);
-    CHECK(board.longest_gap(other) <= 1h + kFarPauseMax);
+  for (const Endpoint& other : {kFirst, kLocalName, kName})
+    CHECK(board.shortest_gap(other) >= 90min);
+  CHECK(board.longest_gap(kFirst) <= 90min + kFarPauseMax);
+  // Its name server does not know the names.
+  for (const Endpoint& name : {kLocalName, kName}) {
+    CHECK(board.gaps(name).back() >= 24h);
+    CHECK(board.longest_gap(name) <= 26h);
   }
   board.answering = {{kName.host, "203.0.113.5"}};
-  CHECK(board.pass(2h) <= 1h + kFarPauseMax);
+  SECTION("it waits") {
+    CHECK(board.pass(48h) <= 26h);
+  }
+  SECTION("it gets a new address") {
+    board.networks = network("203.0.113.9", 32);
+    CHECK(board.pass(48h) <= 2s);
+  }
   CHECK((board.dialler.last() == LastRoute{{kName}, "203.0.113.5", board.round_trip}));
 }
 
