@@ -171,8 +171,11 @@ void ModelServer::send_chunk(const SendChunk& chunk) {
 }
 
 void ModelServer::send(const PeerId& peer, const ModelMessage& message) {
-  if (transport_.deliver(peer, {encode_model_message(message)}) == Sent::NoPeer)
-    connections_.close(peer);
+  const Sent sent = transport_.deliver(peer, {encode_model_message(message)});
+  if (sent == Sent::NoPeer) connections_.close(peer);
+  // A full queue may have dropped offers, which the next hello must then get.
+  if (auto* board = sent == Sent::Lost ? connections_.sender(peer, "") : nullptr)
+    board->second.offers_digest = 0;
 }
 
 // --- offers ---------------------------------------------------------------------------------
