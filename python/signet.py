@@ -718,13 +718,13 @@ class _Learner:
             self._described = None
         self.weights.set(parameters)
         self._train_mode()
-        _seed(about.seed)
+        _seed(about.seed, self.weights.is_on_cpu())
         drawn = self.data.draw(random, max(about.batch, 2) if self._norms else about.batch)
         most = max(1, len(drawn) // _NORM_BATCH_MIN) if self._norms else len(drawn)
         return map(self._backward, np.array_split(drawn, min(about.micro_batches, most)))
 
     def _backward(self, indices: Array) -> Part:
-        self._model.zero_grad(set_to_none=True)
+        self.weights.clear_gradient()
         value = self._loss_of(self.data, indices)[0]
         value.backward()
         loss = float(value.detach())
@@ -779,11 +779,21 @@ def _finite_means(rows: Sequence[Sequence[float]]) -> list[float]:
     return [float(row.mean()) if row.size else math.nan for row in table]
 
 
-def _seed(seed: int) -> None:
+def _seed(seed: int, is_on_cpu: bool = False) -> None:
     """Data sets may augment with any of these, so the workers of a DataLoader seed them too."""
     import torch
-    for set_seed in torch.manual_seed, np.random.seed, seed_python:
+    # torch.manual_seed() saves a traceback for each absent device, which takes longer than a small gradient.
+    generators: Any = torch.default_generator if is_on_cpu and not _has_accelerator() else torch
+    for set_seed in generators.manual_seed, np.random.seed, seed_python:
         set_seed(seed & 0x7FFFFFFF)
+
+
+@functools.lru_cache(maxsize=None)
+def _has_accelerator() -> bool:
+    import torch
+    kinds = (torch.cuda, getattr(torch.backends, "mps", None), getattr(torch, "xpu", None),
+             getattr(torch, "accelerator", None))
+    return any(kind is not None and kind.is_available() for kind in kinds)
 
 
 def _sources_of(values: Any) -> dict[int, torch.Tensor]:
@@ -871,6 +881,18 @@ class _Weights:
     def get(self) -> Array:
         """The module's parameters as a flat array."""
         return np.concatenate([_view(tensor).ravel() for tensor in self._tensors.values()])
+
+    def is_on_cpu(self) -> bool:
+        """Whether no trained parameter is on another device."""
+        return all(tensor.device.type == "cpu" for tensor in self._tensors.values())
+
+    def clear_gradient(self) -> None:
+        """Like zero_grad(), whose search for the parameters is slow, unless the model has its own."""
+        import torch
+        if getattr(self._model.zero_grad, "__func__", None) is not torch.nn.Module.zero_grad:
+            self._model.zero_grad(set_to_none=True)
+        for tensor in self._tensors.values():
+            tensor.grad = None
 
     def gradient(self) -> _Pieces:
         """Their gradient, which shares the memory of PyTorch's."""
