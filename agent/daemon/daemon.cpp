@@ -150,7 +150,8 @@ void AgentDaemon::end_session() {
   }
   const RunId run = run_->session().run();
   if (run == RunId{}) next_run_from_ = steady_now() + kAfterMissedRun;
-  if (run_finished()) offers_.leave(steady_now(), run, identity_.stays);
+  if (run_finished())
+    offers_.leave(steady_now(), run, identity_.stays, run_->session().best_parameters());
   run_->store_model();
 }
 

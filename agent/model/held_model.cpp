@@ -63,6 +63,17 @@ std::vector<float> held_parameters(const BoardModels& files, const Job& job, std
   return {};
 }
 
+std::optional<Bytes> file_with(ByteView start, std::span<const float> parameters,
+                               std::uint64_t wanted) {
+  const auto header = header_bytes(start);
+  if (!header || digest(start.first(*header), std::as_bytes(parameters)) != wanted)
+    return std::nullopt;
+  Bytes file = to_bytes(start.first(*header));
+  const auto values = std::as_bytes(parameters);
+  file.insert(file.end(), values.begin(), values.end());
+  return file;
+}
+
 std::optional<Bytes> held_file(const BoardModels& files, ByteView start, std::uint64_t bytes,
                                std::uint64_t wanted) {
   const auto header = header_bytes(start);

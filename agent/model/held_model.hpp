@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "agent/model/board_models.hpp"
@@ -17,6 +18,10 @@ std::vector<float> held_parameters(const BoardModels& files, const Job& job, std
 /// The model file of this size and digest, made of the header in `start` and the values of one of
 /// the board's files; none if no file has the right ones.
 std::optional<Bytes> held_file(const BoardModels& files, ByteView start, std::uint64_t bytes,
+                               std::uint64_t wanted);
+
+/// Like held_file(), for parameters in memory.
+std::optional<Bytes> file_with(ByteView start, std::span<const float> parameters,
                                std::uint64_t wanted);
 
 }  // namespace signet

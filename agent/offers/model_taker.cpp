@@ -242,7 +242,8 @@ void ModelTaker::send_alarms(Instant now) {
 void ModelTaker::consider(OfferClient::Fetched fetched, OnResult on_result) {
   SIGNET_CHECK(files_, "the offers have named the agent");
   worker().post([this, on_result, fetched = std::move(fetched), cancelled = cancelled_,
-                 board = OfferedTo{*files_, queue_, load_, config_}]() -> Worker::Completion {
+                 board =
+                     OfferedTo{*files_, queue_, load_, config_, best_}]() -> Worker::Completion {
     const OfferResult result = consider_offer(fetched, board, [&] { return cancelled->load(); });
     return [this, on_result, offer = fetched.offer, result] { (this->*on_result)(offer, result); };
   });
@@ -374,7 +375,9 @@ void ModelTaker::report(Instant now, AgentStage stage) {
                                                       : kFarDecidingReportEvery);
 }
 
-void ModelTaker::leave(Instant now, RunId run, bool stays) {
+void ModelTaker::leave(Instant now, RunId run, bool stays,
+                       std::shared_ptr<const std::vector<float>> best) {
+  best_ = std::move(best);
   awaits_review_ = !stays || !transport_.is_far();
   left_run_ = run;
   next_report_ = heard_ = now;
@@ -401,6 +404,7 @@ bool ModelTaker::has_open_offer(Instant now) const {
 
 void ModelTaker::stay(Instant now) {
   left_run_.reset();
+  best_.reset();
   reported_stage_ = AgentStage::Staying;  // The hello that follows says so.
   if (coordinator_offers_) report(now, AgentStage::Staying);
 }

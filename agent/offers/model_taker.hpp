@@ -63,8 +63,8 @@ class ModelTaker {
   void look_for_alarms(const Job& job);
 
   /// The agent's part in `run` is over. It should stay as long as waits() is true. If it `stays`
-  /// anyway, a far board does not wait for the other boards' decisions.
-  void leave(Instant now, RunId run, bool stays);
+  /// anyway, a far board does not wait for the other boards' decisions. `best` is for OfferedTo.
+  void leave(Instant now, RunId run, bool stays, std::shared_ptr<const std::vector<float>> best);
   bool waits(Instant now) const;
   /// Ends leave() for an agent that waits for the next run.
   void stay(Instant now);
@@ -107,6 +107,7 @@ class ModelTaker {
   std::map<std::string, FileStamp> sound_files_;  // by path
   RunId open_run_, measured_run_;
   std::optional<RunId> left_run_;
+  std::shared_ptr<const std::vector<float>> best_;  // of left_run_
   Instant heard_{}, next_report_ = kNever, next_alarms_ = kNever;
   std::uint64_t reported_ = 0;  // the digest of the report that the coordinator has
   AgentStage reported_stage_ = AgentStage::Staying;

@@ -112,6 +112,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
     } else if (!is_private) {
       await_own_files(board, cancelled);
       completed = held_file(board.files, file, offer.bytes, offer.digest);
+      if (!completed && board.best) completed = file_with(file, *board.best, offer.digest);
     }
     if (!completed) return {.needs_more = true};
     file = *completed;

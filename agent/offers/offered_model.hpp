@@ -12,6 +12,8 @@ struct OfferedTo {
   std::shared_ptr<WriteQueue> queue;  ///< of the models of the board's runs
   LoadSamples load;
   AgentConfig config;
+  /// The parameters of the best round of the run that has just ended, which no file has; or null.
+  std::shared_ptr<const std::vector<float>> best = nullptr;
 };
 
 struct OfferResult {

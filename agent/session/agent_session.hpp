@@ -54,6 +54,10 @@ class AgentSession {
   TensorExchange::Model model() const {
     return exchange_.model(replica() && !replica_is_wrong() ? &*replica() : nullptr);
   }
+  /// The parameters of an earlier round that the coordinator may offer; null if there are none.
+  const std::shared_ptr<const std::vector<float>>& best_parameters() const {
+    return holdout_.best();
+  }
   /// Successive rounds without a finite gradient.
   std::uint64_t rounds_not_finite() const { return not_finite_; }
   std::uint64_t votes() const { return votes_; }

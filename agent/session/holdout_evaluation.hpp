@@ -17,6 +17,8 @@ class HoldoutEvaluation {
 
   /// Keeps the model of this round, if it is the last evaluated one or is kept already.
   void keep_best(RoundId round);
+  /// The parameters of that round; null if they were not kept.
+  const std::shared_ptr<const std::vector<float>>& best() const { return best_.parameters; }
   /// Replaces an open evaluation. Copies the parameters, because the replica goes on meanwhile.
   void begin(const Job& job, RunId run, const Replica& replica);
   /// Begins or continues the evaluation of the final replica. False if its result has been sent.

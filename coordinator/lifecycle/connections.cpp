@@ -24,8 +24,9 @@ const Connection* Connections::find(const std::string& name) const {
 bool Connections::may_return(const Connection& connection, Instant now) const {
   if (connection.is_connected(now)) return false;
   const bool was_heard = !connection.peer.empty();
+  if (!connection.is_far && !was_heard) return connection.is_returning(now);
   if (!connection.is_far)
-    return was_heard ? now < awake_since_ + Connection::kReturnTime : connection.is_returning(now);
+    return connection.heard < awake_since_ && now < awake_since_ + Connection::kReturnTime;
   // The coordinator cannot tell when within the silence the board has lost its connection.
   return now < awake_since_ + kFarReturn ||
          (was_heard && now < connection.heard + connection.silence() + kFarReturn);

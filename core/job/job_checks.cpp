@@ -18,6 +18,7 @@
 #include "core/job/result_stops.hpp"
 #include "core/job/rotated_checks.hpp"
 #include "core/job/vote_method.hpp"
+#include "core/model/network.hpp"
 #include "core/model/spec.hpp"
 
 namespace signet {

@@ -19,7 +19,7 @@ class KeepAlive {
 
   explicit KeepAlive(bool is_metered) : longest_(is_metered ? kMetered : kUsual) {}
 
-  std::chrono::seconds time() const { return time_; }
+  std::chrono::seconds interval() const { return time_; }
 
   void note_lost_connection(Duration lasted) {
     // An unanswered ping ends the connection when the next one is due.

@@ -145,7 +145,7 @@ void MqttLink::Shared::run_connection() {
   const MqttMessage will{setup.availability_topic, availability_text(false)};
   MqttClient client(setup.broker, has_availability() ? client_id(will.topic) : "",
                     has_availability() ? std::optional(will) : std::nullopt);
-  bool was_connected = false, works = client.connect(keep_alive.time());
+  bool was_connected = false, works = client.connect(keep_alive.interval());
   Instant next{};
   while (works && is_answered(client) && !is_closing()) {
     works = client.connected() ? client.process_until(waker.descriptor()) : client.process();

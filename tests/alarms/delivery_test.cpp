@@ -132,7 +132,7 @@ TEST_CASE("a broken machine costs a message an hour, and a quiet one none", "[al
   CHECK(link.messages <= 4 + 72);
   CHECK((link.states > 70 && link.states <= 4 + 72));
   CHECK(link.bytes * 10 < 300'000);  // for a month
-  CHECK(link.starts().size() == 3 * 50);
+  CHECK(link.starts().size() == 150);
 }
 
 TEST_CASE("peers of 0.12 get no message and no field about alarms", "[alarms]") {

@@ -74,7 +74,7 @@ TEST_CASE("an alarm has its commands until a mark answers it", "[alarms]") {
   CHECK(
       week_of(desk).alarms.at(0).confirm ==
       R"(signet label east '2026-03-01 01:00:00' '2026-03-01 06:00:00' ' -it'\''s $(bad)' --group '=a=b')");
-  CHECK(week_of(desk).hours == std::string(7 * 24, '.') + "!!!!!!");
+  CHECK(week_of(desk).hours == std::string(std::size_t{7} * 24, '.') + "!!!!!!");
   CHECK(week_of(desk).first_day == "2026-02-22");
 
   add_mark(desk, {"east", "2026-03-01 00:05", "2026-03-01 00:20", "leak"});

@@ -43,10 +43,10 @@ TEST_CASE("an open alarm counts each row once, and ends with its service", "[ala
 
 TEST_CASE("the fiftieth alarm of a day stands for the rest, and a week is kept", "[alarms]") {
   AlarmJournal journal({"j"}, 0);
-  for (std::int64_t i = 0; i < 10 * 96; ++i)
+  for (std::int64_t i = 0; i < std::int64_t{10} * 96; ++i)
     journal.add(run_at(15 * i, 3, i % 2 == 0 ? "clog" : "leak"), 1000);
   const auto& alarms = journal.alarms().alarms;
-  REQUIRE(alarms.size() == 8 * 50);
+  REQUIRE(alarms.size() == 400);
   CHECK((alarms.front().from == minute(2 * kDayMin)));
   CHECK(std::ranges::count(alarms, true, &BoardAlarm::is_summary) == 8);
   CHECK(alarms.back().rows == 3 * (96 - 49));

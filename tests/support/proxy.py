@@ -10,9 +10,11 @@ import time
 class Proxy:
     """Passes connections on to a port of this machine, counts their bytes, and delays the answers by `delay_s`.
 
-    Connections wait while `port` is None, and data wait while `is_up` is cleared, as when Wi-Fi stalls."""
+    Connections wait while `port` is None, and data wait while `is_up` is cleared, as when Wi-Fi stalls.
+    Unless it `is_tunnel`, it stands for the board's own network: it has the coordinator's small segments, so that a
+    board counts as near however late the answers come."""
 
-    def __init__(self, port: int | None = None, delay_s: float = 0) -> None:
+    def __init__(self, port: int | None = None, delay_s: float = 0, is_tunnel: bool = False) -> None:
         self.port, self.delay_s = port, delay_s
         self.bytes = {"up": 0, "down": 0}
         self.is_up = threading.Event()
@@ -20,6 +22,8 @@ class Proxy:
         self._closed = threading.Event()
         self._lock = threading.Lock()
         self._listener = socket.create_server(("127.0.0.1", 0))
+        if not is_tunnel:
+            self._listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 1200)
         self.address = f"tcp://127.0.0.1:{self._listener.getsockname()[1]}"
         threading.Thread(target=self._accept, daemon=True).start()
 

@@ -29,7 +29,7 @@ class Links(OwnNetwork):
                               stdout=subprocess.PIPE).stdout
 
     def tunnel(self, delay_s: float) -> str:
-        proxy = Proxy(7300, delay_s)
+        proxy = Proxy(7300, delay_s, is_tunnel=True)
         self.addCleanup(proxy.close)
         return proxy.address
 

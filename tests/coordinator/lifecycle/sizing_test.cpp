@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "coordinator/lifecycle/lifecycle.hpp"
+#include "coordinator/lifecycle/offer_server.hpp"
 #include "coordinator/roster/roster.hpp"
 #include "coordinator/round/file_server.hpp"
 #include "core/base/far_timers.hpp"
@@ -105,6 +106,59 @@ TEST_CASE("an idle board may be as quiet as it announces, within a limit",
   CHECK(fleet.connected().size() == 1);
   fleet.now += std::chrono::seconds(1);
   CHECK(fleet.connected().empty());
+}
+
+TEST_CASE("a near board may return only if a sleep or a restart has cut it off",
+          "[coordinator][lifecycle]") {
+  Fleet fleet;
+  fleet.hello("attic");
+  fleet.now += std::chrono::seconds(1);
+  fleet.life.wake(fleet.now, std::chrono::hours(9));
+  fleet.hello("cellar");
+  for (const char* peer : {"attic", "cellar"}) fleet.step(PeerGone{peer});
+  CHECK(fleet.connections.may_return("attic", fleet.now));
+  CHECK_FALSE(fleet.connections.may_return("cellar", fleet.now));
+  CHECK_FALSE(fleet.connections.awaits_returns(fleet.now + Connection::kReturnTime));
+}
+
+TEST_CASE("a review waits for a far board after a sleep or a restart", "[coordinator][lifecycle]") {
+  Fleet fleet;
+  OfferServer offers(fleet.connections, fleet.deployments);
+  fleet.deployments.hello("attic", {.support = ModelSupport::Offers, .is_far = true}, true);
+  SavedOffer saved{{0, "room", RunId{1}, "1", 1, 10}, "offered"};
+  saved.offer.review = OfferReview::Open;
+  fleet.deployments.add(saved, 100);
+  fleet.connections.expect_far("attic");
+  fleet.connections.wake(fleet.now);
+  // The calendar has gone on for a day.
+  CHECK_FALSE(offers.close_reviews(fleet.now + kFarReturn - std::chrono::seconds(1), 86'500));
+  CHECK(offers.close_reviews(fleet.now + kFarReturn, 86'500));
+}
+
+TEST_CASE("offers travel when they change, or when a board lacks them",
+          "[coordinator][lifecycle]") {
+  Fleet fleet;
+  OfferServer offers(fleet.connections, fleet.deployments);
+  const auto answers = [&](bool has_offers) {
+    Hello hello;
+    hello.takes_models = true;
+    hello.has_offers = has_offers;
+    fleet.step(PeerMessage{"1", hello, "attic"});
+    offers.greet("1", "attic", hello, 100);
+    return offers.take_actions().size();
+  };
+  CHECK(answers(false) == 1);
+  CHECK(answers(true) == 0);
+  offers.announce();
+  CHECK(offers.take_actions().empty());
+  offers.open_run(RunId{7});
+  CHECK(answers(true) == 1);
+  CHECK(answers(false) == 1);
+  // Only a leaving agent that repeats its report needs a sign of life.
+  for (const std::size_t expected : {0U, 1U}) {
+    offers.receive(fleet.now, "1", "attic", ModelReport{AgentStage::Fetching, 5});
+    CHECK(offers.take_actions().size() == expected);
+  }
 }
 
 TEST_CASE("a board's earlier connections are closed, and it is not taken for two boards",

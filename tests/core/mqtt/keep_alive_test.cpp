@@ -10,7 +10,7 @@ TEST_CASE("a metered link pings more often only behind a router that forgets it"
   KeepAlive link(true);
   const auto after = [&](std::initializer_list<int> connections_s) {
     for (const int lasted : connections_s) link.note_lost_connection(seconds(lasted));
-    return link.time().count();
+    return link.interval().count();
   };
   CHECK(after({5, 5, 5, 440, 3600, 440, 3600}) == 220);
   CHECK(after({440, 221}) == 110);
@@ -23,7 +23,7 @@ TEST_CASE("other links always ping after 30 seconds", "[core][mqtt]") {
   KeepAlive link(false);
   for (const int lasted : {60, 60, 90'000}) {
     link.note_lost_connection(seconds(lasted));
-    CHECK(link.time() == seconds(30));
+    CHECK(link.interval() == seconds(30));
   }
 }
 
