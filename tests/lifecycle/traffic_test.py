@@ -10,8 +10,8 @@ import sys
 from typing import Any
 
 from processes import wait_for
-from retrained_fleet import write
-from retraining_test import FleetCase, main
+from retrained_fleet import labels, write
+from retraining_test import REGRESSION, FleetCase, main, rows
 
 # Boards download the final model, because their own files have other local layers.
 WIDE = {"model.layers": '[{ type = "dense", units = 4000 }, { type = "relu" }, '
@@ -55,6 +55,24 @@ class Traffic(FleetCase):
             self.assertIn(total, self.fleet.signet(*command).stdout)
         self.fleet.coordinator.stop(signal.SIGKILL)
         self.assertEqual(traffic(json.loads(self.fleet.signet("runs", "1", "--json").stdout)["runs"][0]), reported)
+
+    def test_an_earlier_best_round_is_not_downloaded(self) -> None:
+        for board in "ab":
+            write(self.fleet.log(board), rows(150, board))
+        # At this high rate, the last model is seldom the best one.
+        self.write_job(WIDE, REGRESSION, {
+            "model.layers": '[{ type = "dense", units = 8000 }, { type = "relu" }, { type = "dense" }]',
+            "data.features": '["u"]', "training.adapt": '"yes"', "evaluate.every": "2", "stop.rounds": "40",
+            "rate.controller": '"fixed"', "rate.value": "0.002"})
+        early_runs = 0
+        for seed in range(1, 7):
+            run = self.fleet.signet("start", "job.toml", "--wait", "--seed", str(seed))
+            if run.returncode != 0 or labels(self.fleet.path("runs", str(seed), "offered"))["round"] == "40":
+                continue
+            early_runs += 1
+            reported = traffic(self.fleet.ask("status"))
+            self.assertLess(reported["down"] - reported["up"], 2 * PARAMETERS, seed)
+        self.assertGreater(early_runs, 0)
 
     def test_a_resumed_run_counts_on(self) -> None:
         self.assertRegex(self.train(WIDE), r"its traffic was \S+ kB for each board \(\S+ kB sent, \S+ kB received\)")

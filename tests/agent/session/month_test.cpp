@@ -14,13 +14,6 @@ constexpr std::size_t kUnanswered = 420, kRefused = 100, kClosed = 450, kOtherKe
                       kDenied = 1800, kLookUp = 220;
 constexpr std::size_t kPerMessage = 139;  // ZeroMQ, CURVE, TCP/IP and the acknowledgement
 
-const Endpoint kLaptop{"198.51.100.10", 7300}, kTunnel{"127.0.0.1", 7300};
-const std::vector<Endpoint> kToken{
-    kLaptop, {"198.51.100.11", 7300}, {"laptop.local", 7300}, {"laptop", 7300}};
-const OwnNetworks kModem{{*parse_ip_address("192.0.2.2"), 128},
-                         {*parse_ip_address("127.0.0.1"), 104}};
-const OwnNetworks kTapVpn{{*parse_ip_address("198.51.100.2"), 120}};
-
 struct Absence {
   const char* name;
   std::vector<Endpoint> addresses;
@@ -32,16 +25,22 @@ struct Absence {
 
 TEST_CASE("a month without a coordinator costs a far board under 10 MB", "[agent][session]") {
   using enum Dialler::Failure;
-  const Absence state = GENERATE(
-      Absence{"asleep", kToken, kModem, true, NoAnswer, kUnanswered, 10'100},
-      Absence{"stopped", kToken, kModem, true, NoAnswer, kRefused, 10'100},
-      Absence{"never reached", kToken, kModem, false, NoAnswer, kUnanswered, 5'600},
-      Absence{"behind a tap VPN", {kLaptop}, kTapVpn, true, NoAnswer, kUnanswered, 9'300},
-      Absence{"behind an SSH tunnel", {kTunnel}, kModem, true, NoHandshake, kClosed, 2'800},
-      Absence{"never reached through it", {kTunnel}, kModem, false, NoHandshake, kClosed, 2'800},
-      Absence{"another coordinator", kToken, kModem, true, NoHandshake, kOtherKey, 3'500},
-      Absence{"a web server", kToken, kModem, true, Rejected, kClosed, 3'500},
-      Absence{"revoked", kToken, kModem, true, Denied, kDenied, 1'450});
+  const Endpoint laptop{"198.51.100.10", 7300}, tunnel{"127.0.0.1", 7300};
+  const std::vector<Endpoint> token{
+      laptop, {"198.51.100.11", 7300}, {"laptop.local", 7300}, {"laptop", 7300}};
+  const OwnNetworks modem{{*parse_ip_address("192.0.2.2"), 128},
+                          {*parse_ip_address("127.0.0.1"), 104}};
+  const OwnNetworks tap_vpn{{*parse_ip_address("198.51.100.2"), 120}};
+  const Absence state = GENERATE_COPY(
+      Absence{"asleep", token, modem, true, NoAnswer, kUnanswered, 10'100},
+      Absence{"stopped", token, modem, true, NoAnswer, kRefused, 10'100},
+      Absence{"never reached", token, modem, false, NoAnswer, kUnanswered, 5'600},
+      Absence{"behind a tap VPN", {laptop}, tap_vpn, true, NoAnswer, kUnanswered, 9'300},
+      Absence{"behind an SSH tunnel", {tunnel}, modem, true, NoHandshake, kClosed, 2'800},
+      Absence{"never reached through it", {tunnel}, modem, false, NoHandshake, kClosed, 2'800},
+      Absence{"another coordinator", token, modem, true, NoHandshake, kOtherKey, 3'500},
+      Absence{"a web server", token, modem, true, Rejected, kClosed, 3'500},
+      Absence{"revoked", token, modem, true, Denied, kDenied, 1'450});
   INFO(state.name);
   Instant now{1000s};
   std::optional<LastRoute> last;
