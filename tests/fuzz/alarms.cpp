@@ -44,7 +44,8 @@ void take_marks(const ModelOffers& offers) {
     DataSpec spec;
     spec.series.group_column = mark.group_column;
     const auto table = parse_period_table(view_bytes(table_text({line_of(mark)})), "marks", spec);
-    SIGNET_CHECK(!table || table->periods.size() <= 1, "no text of a mark becomes a second line");
+    const std::size_t lines = table ? table->periods.size() : 0;
+    SIGNET_CHECK(lines <= 1, "no text of a mark becomes a second line");
   }
 }
 
