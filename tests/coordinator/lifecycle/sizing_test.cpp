@@ -125,9 +125,11 @@ TEST_CASE("a review waits for a far board after a sleep or a restart", "[coordin
   Fleet fleet;
   OfferServer offers(fleet.connections, fleet.deployments);
   fleet.deployments.hello("attic", {.support = ModelSupport::Offers, .is_far = true}, true);
+  fleet.deployments.report("attic", {{"room", 0, OfferOutcome::Taken, "", RunId{9}}});
   SavedOffer saved{{0, "room", RunId{1}, "1", 1, 10}, "offered"};
   saved.offer.review = OfferReview::Open;
-  fleet.deployments.add(saved, 100);
+  fleet.deployments.end_run({"room", {1, 10}}, saved, 100);
+  REQUIRE(fleet.deployments.record().offers.at(0).offer.review == OfferReview::Open);
   fleet.connections.expect_far("attic");
   fleet.connections.wake(fleet.now);
   // The calendar has gone on for a day.
