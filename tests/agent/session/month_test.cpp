@@ -9,7 +9,7 @@ using namespace std::chrono_literals;
 
 constexpr Duration kMonth = std::chrono::days(30);
 constexpr std::size_t kBudget = 10'000'000;  // bytes
-// IP bytes in both directions, with keys, as `./dev bench month` measures them.
+// IP bytes in both directions, with keys: rounded from captures, or estimated.
 constexpr std::size_t kUnanswered = 420, kRefused = 100, kClosed = 450, kOtherKey = 1100,
                       kDenied = 1800, kLookUp = 220;
 constexpr std::size_t kPerMessage = 139;  // ZeroMQ, CURVE, TCP/IP and the acknowledgement
