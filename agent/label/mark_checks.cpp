@@ -59,20 +59,55 @@ class LogMarks {
     for (Mark* mark : marks_)
       if (is_in_force(*mark) && contradicts_others(*mark)) mark->outcome = MarkOutcome::Overlap;
     for (const Mark* mark : marks_)
-      if (is_in_force(*mark)) periods_.push_back(period_of(*mark));
+      if (is_in_force(*mark)) periods_.push_back({period_of(*mark), mark});
+    std::vector<Mark*> together;
+    for (Mark* mark : marks_) {
+      if (!is_open(*mark)) continue;
+      together.push_back(mark);
+      if (!is_correction(*mark)) continue;
+      // Its outcome decides which rows are free for the later marks.
+      decide(std::span(together).first(together.size() - 1), *settings);
+      decide({&mark, 1}, *settings);
+      if (is_open(*mark)) return;
+      if (is_in_force(*mark))
+        std::erase_if(periods_, [mark](const Claim& claim) { return claim.yields_to(*mark); });
+      together.clear();
+    }
+    decide(together, *settings);
+  }
+
+ private:
+  struct Claim {
+    Period period;
+    const Mark* mark = nullptr;  ///< null for a line of the owner's tables
+
+    bool yields_to(const Mark& other) const {
+      return mark != nullptr && mark->number < other.number && other.starts_with(*mark);
+    }
+  };
+
+  bool is_correction(const Mark& mark) const {
+    return std::ranges::any_of(marks_, [&mark](const Mark* earlier) {
+      return earlier->number < mark.number && mark.starts_with(*earlier);
+    });
+  }
+
+  /// These marks have different starts, so that they fit into one table.
+  void decide(std::span<Mark* const> open, const LogSettings& settings) {
     std::map<std::string, std::vector<Mark*>> by_column;
-    for (Mark* mark : marks_)
-      if (is_open(*mark) && admits(*mark, settings->spec))
-        by_column[mark->group_column].push_back(mark);
+    for (Mark* mark : open)
+      if (admits(*mark, settings.spec)) by_column[mark->group_column].push_back(mark);
     for (auto& [column, marks] : by_column) {
       const auto own = column.empty() ? settings : settings_of(log_, column, files_);
       if (!own) postpone(own.error());
       while (own && !marks.empty() && count_rows(*own, marks))
         std::erase_if(marks, [](const Mark* mark) { return !is_open(*mark); });
     }
+    std::erase_if(periods_, [](const Claim& claim) {
+      return claim.mark != nullptr && !is_open(*claim.mark) && !is_in_force(*claim.mark);
+    });
   }
 
- private:
   void postpone(const Error& error) const {
     if (std::ranges::any_of(marks_, [](const Mark* mark) { return is_open(*mark); }))
       log_warning("the coordinator's marks cannot be checked yet: {}", error.message);
@@ -81,22 +116,24 @@ class LogMarks {
   void read_own_periods(const LogSettings& settings) {
     const LogPeriods own(settings.spec, settings.sources.files, files_, LogPeriods::Use::Labels);
     for (const auto& [path, table] : own.tables())
-      periods_.insert(periods_.end(), table.periods.begin(), table.periods.end());
+      for (const Period& period : table.periods) periods_.push_back({period});
   }
 
   bool contradicts_others(const Mark& mark) const {
     const Period period = period_of(mark);
-    return std::ranges::any_of(periods_,
-                               [&](const Period& other) { return contradict(period, other); });
+    return std::ranges::any_of(periods_, [&](const Claim& claim) {
+      return contradict(period, claim.period) && !claim.yields_to(mark);
+    });
   }
 
   /// The coordinator does not know what a job calls its normal class.
-  std::string spelling_of(const std::string& label, const DataSpec& spec) const {
+  std::string spelling_of(const Mark& mark, const DataSpec& spec) const {
     std::vector<std::string> known = known_classes(log_, spec);
-    for (const Period& period : periods_) known.push_back(period.label);
-    const std::string spelled = known_spelling(label, known);
+    for (const Claim& claim : periods_)
+      if (!claim.yields_to(mark)) known.push_back(claim.period.label);
+    const std::string spelled = known_spelling(mark.label, known);
     const bool is_known = std::ranges::count(known, spelled) > 0;
-    return !is_known && lower_case(label) == "normal" ? spec.normal_class : spelled;
+    return !is_known && lower_case(mark.label) == "normal" ? spec.normal_class : spelled;
   }
 
   /// Completes the mark. A job without its column would apply it to all groups.
@@ -115,12 +152,12 @@ class LogMarks {
       if (!log_.jobs.empty()) mark.outcome = MarkOutcome::NoGroups;
       return false;
     }
-    mark.label = spelling_of(mark.label, spec);
+    mark.label = spelling_of(mark, spec);
     if (contradicts_others(mark)) {
       mark.outcome = MarkOutcome::Overlap;
       return false;
     }
-    periods_.push_back(period_of(mark));
+    periods_.push_back({period_of(mark), &mark});
     return true;
   }
 
@@ -165,10 +202,19 @@ class LogMarks {
   const BoardLog& log_;
   const DataFiles& files_;
   std::vector<Mark*> marks_;
-  std::vector<Period> periods_;  // of the owner's tables, and of the marks that have passed
+  std::vector<Claim> periods_;  // of the owner's tables, and of the marks that have passed
 };
 
-/// Decides to which log a new mark belongs, and what it replaces.
+/// Call it only for a mark that is taken, so that a refused correction leaves the earlier mark.
+void replace_earlier(const Mark& taken, std::vector<Mark>& marks) {
+  std::erase_if(marks, [&](const Mark& earlier) { return taken.replaces(earlier); });
+  for (Mark& earlier : marks)
+    if (earlier.number < taken.number && taken.starts_with(earlier) && taken.log == earlier.log &&
+        (is_open(earlier) || is_in_force(earlier) || earlier.outcome == MarkOutcome::BeforeLog))
+      earlier.outcome = MarkOutcome::Replaced;
+}
+
+/// Decides to which log a new mark belongs.
 class MarkPlacer {
  public:
   /// The references must outlive the object.
@@ -177,19 +223,16 @@ class MarkPlacer {
       : config_(config), models_(models), logs_(logs), files_(files) {}
 
   void add(Mark mark, std::vector<Mark>& marks) const {
-    std::erase_if(marks, [&](const Mark& earlier) { return mark.replaces(earlier); });
     mark.log.clear();
     mark.outcome = place(mark);
-    if (is_open(mark) || mark.is_withdrawn)
-      for (Mark& earlier : marks)
-        if (mark.starts_with(earlier) && mark.log == earlier.log && !earlier.is_withdrawn &&
-            (is_open(earlier) || is_in_force(earlier) || earlier.outcome == MarkOutcome::BeforeLog))
-          earlier.outcome = MarkOutcome::Replaced;
+    if (mark.is_withdrawn) replace_earlier(mark, marks);
     if (marks.size() >= kBoardMarksMax) {
       const auto spent = std::ranges::find_if_not(marks, is_in_force);
       if (spent != marks.end()) marks.erase(spent);
     }
-    if (marks.size() >= kBoardMarksMax && is_open(mark)) mark.outcome = MarkOutcome::Full;
+    const auto is_replaced = [&mark](const Mark& earlier) { return mark.replaces(earlier); };
+    if (marks.size() >= kBoardMarksMax && is_open(mark) && std::ranges::none_of(marks, is_replaced))
+      mark.outcome = MarkOutcome::Full;
     marks.push_back(std::move(mark));
   }
 
@@ -244,15 +287,20 @@ void settle_marks(std::vector<Mark>& marks, std::span<const Mark> received,
   const MarkPlacer placer(config, models, logs, files);
   for (const Mark& mark : received) placer.add(mark, marks);
   if (config.privacy.epsilon_max) return;
+  std::vector<Mark> taken;
   for (const BoardLog& log : logs) {
-    std::vector<Mark*> own;
+    std::vector<Mark*> own, open;
     for (Mark& mark : marks) {
       if (log_of(config, mark) != log.path) continue;
       if (job && mark.outcome == MarkOutcome::BeforeLog) mark.outcome = MarkOutcome::Postponed;
       if (is_open(mark) || is_in_force(mark)) own.push_back(&mark);
+      if (is_open(mark)) open.push_back(&mark);
     }
     if (!own.empty()) LogMarks(log, files, std::move(own)).settle();
+    for (const Mark* mark : open)
+      if (is_in_force(*mark)) taken.push_back(*mark);
   }
+  for (const Mark& mark : taken) replace_earlier(mark, marks);
 }
 
 }  // namespace signet

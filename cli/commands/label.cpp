@@ -90,7 +90,7 @@ void add_label_command(CommandLine& line) {
   command.list("period", options->period, "FROM TO CLASS",
                "Two times by the log's clock, and the name of the fault, or normal. TO is "
                "excluded, and '' means that the fault is still going on. The CLASS '' leaves the "
-               "rows out. A mark with the same FROM and group is replaced");
+               "rows out. If the board takes it, it replaces a mark with the same FROM and group");
   command.option("--group", options->group, "VALUE", "Limit the mark to one machine of data.group");
   command.option("--job", options->job, "NAME",
                  "Use the log of this job, if the board has several");

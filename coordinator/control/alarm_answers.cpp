@@ -118,9 +118,13 @@ struct JobMarks {
 
 JobMarks marks_of(const AlarmBook& book, const std::string& job) {
   std::vector<Mark> valid, refused;
-  for (const Mark& mark : book.marks)
-    if (!mark.is_withdrawn && (mark.job.empty() || log_of(book, mark.job) == log_of(book, job)))
-      (waits(mark) || mark.outcome == MarkOutcome::Taken ? valid : refused).push_back(mark);
+  for (const Mark& mark : book.marks) {
+    if (mark.is_withdrawn || (!mark.job.empty() && log_of(book, mark.job) != log_of(book, job)))
+      continue;
+    if (waits(mark))
+      std::erase_if(valid, [&mark](const Mark& earlier) { return mark.replaces(earlier); });
+    (waits(mark) || mark.outcome == MarkOutcome::Taken ? valid : refused).push_back(mark);
+  }
   return {MarkIndex(std::move(valid)), MarkIndex(std::move(refused))};
 }
 

@@ -76,6 +76,16 @@ MarkOutcome outcome_in(const MarkReport& report, std::uint64_t number) {
   return refused != report.refused.end() ? refused->outcome : MarkOutcome::Taken;
 }
 
+void use_outcomes(const MarkReport& report, std::vector<Mark>& marks) {
+  std::vector<Mark> taken;
+  for (Mark& mark : marks) {
+    const MarkOutcome before = std::exchange(mark.outcome, outcome_in(report, mark.number));
+    if (mark.outcome == MarkOutcome::Taken && before != MarkOutcome::Taken) taken.push_back(mark);
+  }
+  for (const Mark& mark : taken)
+    std::erase_if(marks, [&mark](const Mark& earlier) { return mark.replaces(earlier); });
+}
+
 }  // namespace alarm_desk_detail
 
 std::vector<AlarmsOfJob> AlarmBook::alarms() const {
@@ -150,7 +160,7 @@ bool AlarmDesk::report(const std::string& board, const ModelReport& report) {
     limit_jobs(changed, jobs);
     changed.packed = packed(std::move(jobs));
   }
-  for (Mark& mark : changed.marks) mark.outcome = outcome_in(report.marks, mark.number);
+  use_outcomes(report.marks, changed.marks);
   // A board that confirms its marks needs no answer.
   const bool needs_marks =
       std::exchange(changed.marks_until, report.marks.until) > report.marks.until;
@@ -162,20 +172,20 @@ Result<AlarmBook> AlarmDesk::with_mark(const std::string& board, Mark mark,
                                        std::int64_t now) const {
   AlarmBook changed = book(board);
   std::vector<Mark>& marks = changed.marks;
-  const auto is_replaced = [&mark](const Mark& earlier) { return mark.replaces(earlier); };
-  const auto replaced = std::ranges::find_if(marks, is_replaced);
-  const bool may_be_on_board = changed.lacks_marks() || marks.size() >= kKeptMarksMax;
-  if (mark.is_withdrawn && (replaced == marks.end() ? !may_be_on_board : replaced->is_withdrawn))
-    return make_error(ErrorKind::Missing, "no mark of " + quoted_text(board) + " has this start",
-                      "`signet label " + board + "` lists them with their times and groups");
-  if (replaced != marks.end() && mark.job.empty()) mark.job = replaced->job;
   const std::uint64_t last = std::max(marks.empty() ? 0 : marks.back().number, changed.marks_until);
   if (last == std::numeric_limits<std::uint64_t>::max())
     return make_error(ErrorKind::Full, quoted_text(board) + " reports a mark that was never made",
                       "revoke the board, and let it join again");
   mark.number = std::max(last + 1, static_cast<std::uint64_t>(now) * 1000);
   mark.outcome = MarkOutcome::Waiting;
-  std::erase_if(marks, is_replaced);
+  const auto is_replaced = [&mark](const Mark& earlier) { return mark.replaces(earlier); };
+  const auto replaced = std::find_if(marks.rbegin(), marks.rend(), is_replaced);
+  const bool may_be_on_board = changed.lacks_marks() || marks.size() >= kKeptMarksMax;
+  if (mark.is_withdrawn && (replaced == marks.rend() ? !may_be_on_board : replaced->is_withdrawn))
+    return make_error(ErrorKind::Missing, "no mark of " + quoted_text(board) + " has this start",
+                      "`signet label " + board + "` lists them with their times and groups");
+  if (replaced != marks.rend() && mark.job.empty()) mark.job = replaced->job;
+  if (mark.is_withdrawn) std::erase_if(marks, is_replaced);
   if (marks.size() >= kKeptMarksMax && marks.front().outcome == MarkOutcome::Waiting)
     return make_error(
         ErrorKind::Full,

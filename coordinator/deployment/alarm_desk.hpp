@@ -56,9 +56,9 @@ class AlarmDesk {
   bool receive(const std::string& board, BoardAlarms news, std::int64_t now);
   bool report(const std::string& board, const ModelReport& report);
 
-  /// The board's book with a further mark, for put(). It gets its number, and replaces those that
-  /// it corrects. Beyond kKeptMarksMax, the oldest one is left to the board. Fails with Missing if
-  /// there is nothing to withdraw, and with Full if all marks wait.
+  /// The board's book with a further mark, for put(). It gets its number, and a withdrawal removes
+  /// what it withdraws. Beyond kKeptMarksMax, the oldest one is left to the board. Fails with
+  /// Missing if there is nothing to withdraw, and with Full if all marks wait.
   Result<AlarmBook> with_mark(const std::string& board, Mark mark, std::int64_t now) const;
   void put(const std::string& board, AlarmBook book);
   void rename(const std::string& from, const std::string& to);

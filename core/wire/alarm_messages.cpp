@@ -8,7 +8,8 @@ bool Mark::starts_with(const Mark& other) const {
 }
 
 bool Mark::replaces(const Mark& earlier) const {
-  return starts_with(earlier) && (job == earlier.job || job.empty() || earlier.job.empty());
+  return earlier.number < number && starts_with(earlier) &&
+         (job == earlier.job || job.empty() || earlier.job.empty());
 }
 
 bool touches(const Mark& mark, const BoardAlarm& alarm) {

@@ -100,7 +100,8 @@ struct Mark {
 
   /// True if both begin at the same time, for the same group.
   bool starts_with(const Mark& other) const;
-  /// True if it corrects or withdraws that mark.
+  /// True if it corrects or withdraws that mark. Both sides keep the earlier mark until the board
+  /// has taken its correction.
   bool replaces(const Mark& earlier) const;
   bool operator==(const Mark&) const = default;
 };

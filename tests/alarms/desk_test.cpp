@@ -91,6 +91,25 @@ TEST_CASE("an alarm has its commands until a mark answers it", "[alarms]") {
   CHECK((read_alarms(alarms_answer(answer))->boards == answer.boards));
 }
 
+TEST_CASE("the coordinator keeps a mark until the board takes its correction", "[alarms]") {
+  AlarmDesk desk;
+  desk.receive("east", news_of({run_at(0, 30)}), kNow);
+  const auto state = [&desk] { return week_of(desk).alarms.at(0).state; };
+  const auto mark = [&desk](const char* label) {
+    add_mark(desk, {"east", "2026-03-01 00:00", "2026-03-01 00:30", label});
+    return desk.book("east").marks.back().number;
+  };
+  desk.report("east", {.marks = {mark("clog")}});
+  const std::uint64_t refused = mark("leak");
+  CHECK(state() == "answered: leak (waiting)");
+  desk.report("east", {.marks = {refused, {{refused, MarkOutcome::Overlap}}}});
+  CHECK(state() == "answered: clog");
+  CHECK(desk.book("east").marks.size() == 2);
+  desk.report("east", {.marks = {mark("jam")}});
+  CHECK(state() == "answered: jam");
+  CHECK(desk.book("east").marks.size() == 1);
+}
+
 TEST_CASE("the answered alarms are those that a look at all marks finds", "[alarms]") {
   for (unsigned seed = 0; seed < 12; ++seed) {
     std::mt19937 dice(seed);

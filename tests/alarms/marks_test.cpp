@@ -93,6 +93,47 @@ TEST_CASE("a mark is taken once its old rows are restored, but not for later one
   CHECK(board.marks.at(1).outcome == MarkOutcome::NoRows);
 }
 
+TEST_CASE("a correction replaces its mark only if the board takes it", "[alarms]") {
+  const std::string one = "2026-03-01 01:00", two = "2026-03-01 02:00", three = "2026-03-01 03:00";
+  const MarkOrder first{"", one, three, "Clog"}, other{"", three, "2026-03-01 04:00", "leak"};
+  const MarkOrder too_long{"", one, "", "clog"}, shorter{"", one, two, "clog"};
+  const MarkOrder freed{"", two, three, "leak"};
+  const std::string leak = "2026-03-01 03:00:00,2026-03-01 04:00:00,leak\n";
+  // The marks arrive one by one, or all at once.
+  const bool together = GENERATE(false, true);
+  const auto table_after = [together](const std::vector<MarkOrder>& orders) {
+    MarkedBoard board;
+    std::vector<Mark> received;
+    for (const MarkOrder& order : orders) {
+      received.push_back(typed(order));
+      received.back().number = ++board.number;
+      if (!together) board.settle(std::exchange(received, {}));
+    }
+    board.settle(received);
+    return board.table();
+  };
+  CHECK(table_after({first, other, too_long, freed}) ==
+        "from,to,label\n2026-03-01 01:00:00,2026-03-01 03:00:00,Clog\n" + leak);
+  CHECK(table_after({first, other, too_long, shorter, freed}) ==
+        "from,to,label\n" + leak + "2026-03-01 01:00:00,2026-03-01 02:00:00,clog\n" +
+            "2026-03-01 02:00:00,2026-03-01 03:00:00,leak\n");
+  MarkOrder withdrawal = first;
+  withdrawal.withdraws = true;
+  CHECK(table_after({first, other, too_long, withdrawal, too_long}) == "from,to,label\n" + leak);
+}
+
+TEST_CASE("a mark stays in force while its correction waits for the log", "[alarms]") {
+  MarkedBoard board;
+  board.take({"", "2026-03-01 01:00", "", "clog"});
+  std::filesystem::remove(board.config.data_path);
+  CHECK(board.take({"", "2026-03-01 01:00", "2026-03-01 02:00", "clog"}) == MarkOutcome::Postponed);
+  CHECK(board.table() == "from,to,label\n2026-03-01 01:00:00,,clog\n");
+  board.write_log("log.csv");
+  board.settle({});
+  CHECK(board.table() == "from,to,label\n2026-03-01 01:00:00,2026-03-01 02:00:00,clog\n");
+  CHECK(board.marks.size() == 1);
+}
+
 TEST_CASE("a mark goes to the log of its job, which private jobs read without it", "[alarms]") {
   MarkedBoard board;
   const std::string other = board.write_log("other.csv");
