@@ -3,6 +3,7 @@
 // coordinator has to be patient. docs/rules.md has the table of these timers.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 
 #include "core/base/time.hpp"
@@ -26,6 +27,11 @@ inline constexpr Duration kTcpGivesUp = std::chrono::seconds(70);
 inline constexpr Duration kFarReturn = kFarHeartbeat + kTcpGivesUp;
 /// The longest time from one attempt to the next, while the coordinator is away.
 inline constexpr Duration kFarPauseMax = kFarReturn - kConnectMax;
+/// The same on a link so slow that the modem, the handshake and the hello need more than
+/// kConnectMax.
+constexpr Duration far_pause_max(Duration round_trip) {
+  return kFarReturn - std::clamp(7 * round_trip, kConnectMax, kAttemptMax);
+}
 /// The longest time between two tries of anything that has little chance, such as a revoked key.
 inline constexpr Duration kFarRetryMax = std::chrono::hours(1);
 

@@ -243,8 +243,10 @@ Duration Dialler::pause(Instant now) const {
   const bool is_hopeless = is_denied_ || (is_costly && away >= kCostlyFor);
   // A revoked board stays quiet even if it restarts often, unless it may be near after all.
   const bool begins_long = is_denied_ && distance() != Distance::Unmeasured;
-  return std::clamp(away / 2, begins_long ? kFarPauseMax : kPauseFirst,
-                    is_hopeless ? kFarRetryMax : kFarPauseMax);
+  const Duration usual =
+      current_ && current_->round_trip ? far_pause_max(current_->round_trip->time) : kFarPauseMax;
+  return std::clamp(away / 2, begins_long ? usual : kPauseFirst,
+                    is_hopeless ? kFarRetryMax : usual);
 }
 
 void Dialler::end_pause(Instant now) {

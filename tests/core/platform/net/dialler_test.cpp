@@ -127,6 +127,16 @@ TEST_CASE("a near board keeps trying, but asks for an unknown name only every te
   CHECK(board.dialler.last()->route.to == kSecond);
 }
 
+TEST_CASE("a board on a slow link leaves time for its handshake", "[core][platform][dialler]") {
+  const auto [round_trip, pause] =
+      GENERATE(table<Duration, Duration>({{1s, 280s}, {2s, 276s}, {4s, 262s}, {9s, 260s}}));
+  Board board(kToken, kAway);
+  board.round_trip = {round_trip, true};
+  board.meet(kSecond);
+  board.pass(2h);
+  CHECK(board.longest_gap(kSecond) == pause);
+}
+
 TEST_CASE("a far board tries its last address after growing pauses, and the others seldom",
           "[core][platform][dialler]") {
   Board board(kToken, kAway);
