@@ -262,9 +262,9 @@ void AgentDaemon::look_for_trouble() {
         config_.coordinator, times);
   log_warning(
       "each connection to {} is closed at once{}: a tunnel cannot reach the coordinator, the "
-      "server_key setting does not match the "
-      "coordinator's key, or only one side uses encryption; start the coordinator in the folder "
-      "that holds its key and signet.fleet, or run `signet-agent join` again",
+      "server_key setting does not match the coordinator's key, or only one side uses encryption; "
+      "start the coordinator in the folder that holds its key and signet.fleet, or run "
+      "`signet-agent join` again",
       config_.coordinator, times);
 }
 

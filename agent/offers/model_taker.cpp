@@ -370,9 +370,9 @@ void ModelTaker::report(Instant now, AgentStage stage) {
   if (!transport_.send({encode_model_message(report)})) return;
   reported_ = report.digest;
   reported_stage_ = stage;
-  repeat_at_ = now + (!transport_.is_far()            ? kLeavingReportEvery
-                      : stage == AgentStage::Fetching ? kFarFetchingReportEvery
-                                                      : kFarDecidingReportEvery);
+  const Duration far_repeat =
+      stage == AgentStage::Fetching ? kFarFetchingReportEvery : kFarDecidingReportEvery;
+  repeat_at_ = now + (transport_.is_far() ? far_repeat : kLeavingReportEvery);
 }
 
 void ModelTaker::leave(Instant now, RunId run, bool stays,

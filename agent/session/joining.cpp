@@ -51,24 +51,27 @@ void Joining::send_hello(Instant now, Hello hello) {
   idle_heartbeats_ = 0;
   retry_at_ = kNever;
   const bool answered = !std::exchange(hello_open_, true);
-  const bool refused = answered && !waiting_reason_.empty();
   no_run_ = no_run_ && answered;
-  const bool is_overdue = !joined_ && !no_run_ && !is_denied_ &&
-                          hello_wait_ > (idle_pace_.is_far() ? 2 : 10) * kHelloFirst;
+  warn_if_overdue(answered && !waiting_reason_.empty());
+  postpone_hello(now);
+  hello_wait_ = next_wait(hello_wait_, kHelloLongest);
+}
+
+void Joining::warn_if_overdue(bool refused) {
+  const bool expects_welcome = !joined_ && !no_run_ && !is_denied_;
+  const Duration patience = (idle_pace_.is_far() ? 2 : 10) * kHelloFirst;
+  const bool is_overdue = expects_welcome && hello_wait_ > patience;
   const bool has_same_reason = std::exchange(overdue_reason_, waiting_reason_) == waiting_reason_;
   if (!is_overdue || !has_same_reason) overdue_hellos_ = 0;
   // The coordinator may be a laptop that is off for days, so only powers of two are logged.
+  if (!is_overdue || !std::has_single_bit(++overdue_hellos_)) return;
+  std::string text =
+      refused ? "the coordinator does not admit this board" : "no answer from the coordinator";
+  if (!waiting_reason_.empty()) text += " (" + waiting_reason_ + ")";
   const bool pauses = !refused && idle_pace_.is_far();
-  if (is_overdue && std::has_single_bit(++overdue_hellos_))
-    out_.note(NoteLevel::Warning,
-              std::string(refused ? "the coordinator does not admit this board"
-                                  : "no answer from the coordinator") +
-                  (waiting_reason_.empty() ? std::string() : " (" + waiting_reason_ + ")") +
-                  (pauses ? "; trying again within " : "; trying again in about ") +
-                  std::to_string(static_cast<int>(seconds(pauses ? kFarPauseMax : hello_wait_))) +
-                  " s");
-  postpone_hello(now);
-  hello_wait_ = next_wait(hello_wait_, kHelloLongest);
+  text += pauses ? "; trying again within " : "; trying again in about ";
+  text += std::to_string(static_cast<int>(seconds(pauses ? kFarPauseMax : hello_wait_))) + " s";
+  out_.note(NoteLevel::Warning, std::move(text));
 }
 
 /// TCP loses nothing, and each new connection gets a hello at once. A far board therefore waits

@@ -73,6 +73,7 @@ class Joining {
   /// Returns to the state before the welcome.
   void leave();
   void reconnect(const std::string& why);
+  void warn_if_overdue(bool refused);
   void postpone_hello(Instant now);
   /// The coordinator has a run that this agent stays out of.
   void stay_out(Instant now, DeclinedJob& declined);
