@@ -567,7 +567,9 @@ const isRounded = (shown, exact) => exact > 0 && Math.abs(shown - exact) <= (exa
 /** Compares the view of a finished run with the answers of the commands. It must be the coordinator's last run. */
 async function compareWithCommands(fleet, pages, state) {
   const status = await fleet.json("status");
-  const [listed] = (await fleet.json("runs", status.id)).runs;
+  const listing = async () => (await fleet.json("runs", status.id)).runs[0];
+  await soon("the boards' decisions", async () => (await listing()).standing !== "in_review");
+  const listed = await listing();
   for (const page of Object.values(pages)) await page.goto(`${fleet.address}/#run/${status.id}`);
   await shows(pages, state, "#run-view", new RegExp(`${status.round.toLocaleString("en")} of ${status.rounds.toLocaleString("en")} rounds[^]*took part`));
   for (const page of Object.values(pages)) {
