@@ -76,7 +76,7 @@ target_link_libraries(instruction_plugin PRIVATE signet::warnings)
 add_executable(bench_table EXCLUDE_FROM_ALL table_load.cpp)
 target_link_libraries(bench_table PRIVATE signet::board_data signet::platform signet::warnings)
 
-# The alarms of a large fleet, for feature_uses.py.
+# The alarms of a large fleet, for feature_alarms.py.
 add_executable(bench_alarm_books EXCLUDE_FROM_ALL alarm_books.cpp)
 target_link_libraries(bench_alarm_books PRIVATE signet::control signet::platform signet::runs signet::warnings)
 

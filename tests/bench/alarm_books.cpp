@@ -1,5 +1,5 @@
 // bench_alarm_books BOARDS: makes the working folder that of a coordinator whose boards are at
-// their limits of alarms and marks, all of them from the last week. For feature_uses.py.
+// their limits of alarms and marks, all of them from the last week. For feature_alarms.py.
 #include <cstdint>
 #include <string>
 

@@ -14,12 +14,16 @@ from daemons import clean_environment
 from own_fleet import OwnFleet, wait_for
 
 
-def processor_s(pid: int) -> float:
-    """The time of a running process, with that of its finished threads."""
+def processor_clock(pid: int) -> int:
+    """Counts the time of a running process, with that of its finished threads."""
     clock = ctypes.c_int()
     if ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) != 0:
         raise ProcessLookupError(pid)
-    return time.clock_gettime(clock.value)
+    return clock.value
+
+
+def processor_s(pid: int) -> float:
+    return time.clock_gettime(processor_clock(pid))
 
 
 def children_s() -> float:

@@ -120,6 +120,15 @@ def write_faults(folder: Path, random: Random, rows: int) -> Path:
     return saved(log.round(2), folder / "log.csv")
 
 
+def write_counts(folder: Path, random: Random, rows: int) -> Path:
+    """Half of its columns have a long tail, as counts of bytes do."""
+    log = sensor_log(random, rows)
+    for name in "ppm", "watts", "litres":
+        level, swing = SENSORS[name]
+        log[name] = np.exp(6 + 3 * (log[name] - level) / swing).round().astype(int)
+    return saved(log.rename(columns={"ppm": "sent", "watts": "received", "litres": "stored"}), folder / "log.csv")
+
+
 def write_vibration(folder: Path, random: Random, rows: int) -> Path:
     state = np.arange(rows) // 2048 % 3
     angle = np.arange(rows) * (0.3 + 0.07 * state)
@@ -218,6 +227,7 @@ KINDS = {
     "long": Kind(300_000, write_long, READINGS + "sensor.watts", read_long),
     "mqtt": Kind(100_000, write_messages, READINGS + "plug/0.meter.watts", read_json_lines),
     "faults": Kind(200_000, write_faults, "--faults"),
+    "counts": Kind(200_000, write_counts, "--anomalies"),
     "vibration": Kind(200_000, write_vibration, "--label state --window 256"),
     "npy": Kind(200_000, write_arrays, "", read_arrays, "NumPy"),
     "sounds": Kind(300, write_sounds, "", read_sounds, "NumPy"),

@@ -1,8 +1,8 @@
 """A PyTorch trainer for features.py. Arguments: MODEL, "tensors" or "loader", SEED, BATCHES, and the agent's pid.
 
 It times BATCHES batches of the plain loop, saves the starting model, and then trains under Signet. figures.json gets
-the parameters and the plain loop's time for a batch. marks.txt gets a line for each forward pass: the samples before
-it, and the processor time of trainer and agent."""
+the parameters and the plain loop's time for a batch. marks.npy gets a row for each forward pass: the samples before
+it, and the processor time of trainer and agent. That file is mapped, because writing it would add to these times."""
 from __future__ import annotations
 
 import itertools
@@ -12,14 +12,16 @@ import time
 from pathlib import Path
 from typing import Any, Iterator
 
+import numpy as np
 import signet
 import torch
 from torch import nn
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
-from feature_fleet import processor_s  # noqa: E402
+from feature_fleet import processor_clock  # noqa: E402
 
 BATCH, SAMPLES, CLASSES = 64, 2048, 10
+PASSES_MAX = 20  # for each batch, with the probes and the trials at the start
 
 
 class LastState(nn.LSTM):
@@ -63,17 +65,18 @@ def main(name: str, form: str, seed: int, count: int, agent: int) -> None:
     batches = (itertools.chain.from_iterable(itertools.repeat(loader)) if form == "loader"
                else (data[torch.randint(SAMPLES, (BATCH,))] for _ in itertools.count()))
     figures = {"parameters": signet.save(model, "start.safetensors"), "plain_s": plain_batch_s(model, batches, count)}
-    samples = 0
-    with open("marks.txt", "w", buffering=1) as marks:
-        def loss(outputs: Any, targets: Any) -> Any:
-            nonlocal samples
-            print(samples, time.process_time() + processor_s(agent), file=marks)
-            samples += len(targets)
-            return nn.functional.cross_entropy(outputs, targets)
+    marks = np.lib.format.open_memmap("marks.npy", "w+", np.float64, (PASSES_MAX * count, 2)).data
+    agent_clock, passes, samples = processor_clock(agent), 0, 0
 
-        Path("figures.new").write_text(json.dumps(figures))
-        Path("figures.new").rename("figures.json")
-        signet.train(model, loss, loader if form == "loader" else data.tensors)
+    def loss(outputs: Any, targets: Any) -> Any:
+        nonlocal passes, samples
+        marks[passes, 0], marks[passes, 1] = samples, time.process_time() + time.clock_gettime(agent_clock)
+        passes, samples = passes + 1, samples + len(targets)
+        return nn.functional.cross_entropy(outputs, targets)
+
+    Path("figures.new").write_text(json.dumps(figures))
+    Path("figures.new").rename("figures.json")
+    signet.train(model, loss, loader if form == "loader" else data.tensors)
 
 
 if __name__ == "__main__":

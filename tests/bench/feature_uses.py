@@ -8,40 +8,26 @@ import re
 import shutil
 import struct
 import sys
-import time
-import urllib.request
 from pathlib import Path
-from typing import Callable, Sequence
+from typing import Callable
 
 import numpy as np
 
-from daemons import Daemon
-from feature_fleet import Build, Cost, Night, TimedFleet, digest_of, processor_s
-from feature_inputs import KINDS, SENSORS, write_input
-from own_fleet import wait_for
+from feature_alarms import ALARM_ROWS, time_alarms, time_following, time_marking
+from feature_bench import JOB_START, Bench, own_time_s
+from feature_fleet import Build, Cost, Night, TimedFleet
+from feature_inputs import KINDS, SENSORS
 from ports import free_ports
 
-#: Takes a row's name, the cost in each build, and the seconds and the name of the peer or limit.
-Report = Callable[[str, Sequence[Cost], float, str], None]
 BATCH = 64  # the default of training.batch
-JOB_START = 'name = "job"\nround.agents = 1\n'
-ARRAY_JOB = JOB_START + 'data.format = "npy"\ndata.classes = 3\nmodel.layers = [{ type = "dense" }]\n'
 #: The kind of input, and the options of `signet init` if they are not those of the kind.
 TASKS = {"classifier": ("plain", ""), "curve": ("unlabelled", "--forecast watts --ahead 1h..24h"),
          "forecast": ("unlabelled", ""), "anomalies": ("unlabelled", "--anomalies"), "faults": ("faults", ""),
+         "metered": ("unlabelled", "--forecast watts --ahead 10min --metered"), "logarithms": ("counts", ""),
          "vibration": ("vibration", ""), "sounds": ("sounds", ""), "photos": ("jpeg", "")}
 RULES = {"carry": ['vote.feedback = "carry"', 'vote.outcome = "plain"'],
          "orthogonal": ['vote.feedback = "carry"', 'vote.outcome = "orthogonal"'],
          "rotated": ['vote.feedback = "rotated"', "training.local_steps = 2"]}
-
-
-def own_time_s(work: Callable[[], object], repeats: int = 3) -> float:
-    times = []
-    for _ in range(repeats):
-        start = time.process_time()
-        work()
-        times.append(time.process_time() - start)
-    return min(times)
 
 
 @functools.cache
@@ -61,52 +47,6 @@ def products_of(model: Path) -> float:
         if weight := header.get(f"{number}.{layer['type']}.weight"):
             products += math.prod(weight["shape"]) * (1 if layer["type"] == "dense" else places)
     return products
-
-
-class Bench:
-    """The inputs of one size. All builds get the jobs and models of the last one, which may be an older release."""
-
-    def __init__(self, builds: list[Build], folder: Path, seed: int, size: float, repeats: int,
-                 wants: Callable[[str], object], report: Report) -> None:
-        self.builds, self.folder, self.seed, self.size, self.repeats = builds, folder, seed, size, repeats
-        self.wants, self.report = wants, report
-        self.data = functools.cache(lambda kind: write_input(kind, folder / "data" / kind, seed, size))
-        self.read_s = functools.cache(lambda kind: own_time_s(functools.partial(KINDS[kind].read, self.data(kind)), 1))
-
-    def least(self, measure: Callable[[Build], list[Cost]]) -> list[list[Cost]]:
-        """The least of each cost for each build. The builds take turns, so that a busy machine slows all of them."""
-        tries = [[measure(build) for build in self.builds] for _ in range(self.repeats)]
-        return np.array(tries, object).min(axis=0).T.tolist()
-
-    def command(self, name: str, peer: tuple[float, str], *words: str | Path, writes: str = "output",
-                may_fail: bool = False) -> None:
-        """`writes` is the file that all builds must agree on, or "" if there is none."""
-        def measure(build: Build) -> list[Cost]:
-            times = [build.run(self.folder, *words, may_fail=may_fail).seconds]
-            while sum(times) < 0.1:
-                times.append(build.run(self.folder, *words, may_fail=may_fail).seconds)
-            return [Cost(min(times), digest_of(self.folder / writes) if writes else "")]
-
-        if self.wants(name):
-            self.report(name, self.least(measure)[0], *peer)
-
-    def job(self, kind: str, options: str = "") -> str:
-        if kind == "npy":
-            return ARRAY_JOB
-        words = (options or KINDS[kind].options).split()
-        self.builds[-1].run(self.folder, "signet", "init", self.data(kind), "--agents", "1", "--name", "job", *words)
-        return (self.folder / "output").read_text()
-
-    def board(self, build: Build, kind: str, job: str, work: Callable[[TimedFleet], list[Cost]]) -> list[Cost]:
-        data = self.data(kind)
-        with TimedFleet(build, self.folder) as fleet:
-            fleet.write("job.toml", job)
-            fleet.add("board", "--data", str(data))
-            return work(fleet)
-
-    @functools.cached_property
-    def start_peer(self) -> tuple[float, str]:
-        return min(self.builds[0].run(self.folder, "/bin/true") for _ in range(20)).seconds, "/bin/true"
 
 
 def time_start(bench: Bench, program: str) -> None:
@@ -145,7 +85,10 @@ def time_task(bench: Bench, task: str) -> None:
     def limit(passes: float) -> tuple[float, str]:
         return bench.read_s(kind) + passes * products_of(model) * product_s(), KINDS[kind].peer + " + products"
 
-    batch = int((re.findall(r"(?m)^(?:training\.)?batch = (\d+)", job) or [BATCH])[0])
+    def setting(key: str, default: int) -> int:
+        return int((re.findall(rf"(?m)^(?:training\.)?{key} = (\d+)", job) or [default])[0])
+
+    batch = setting("batch", BATCH) * setting("local_steps", 1)
     if bench.wants(f"night1/{task}") or bench.wants(f"night2/{task}"):
         for number, costs in enumerate(bench.least(lambda build: bench.board(build, kind, job, train))):
             bench.report(f"night{number + 1}/{task}", costs, *limit(3 * batch * nights[number].rounds))
@@ -167,6 +110,10 @@ def time_model(bench: Bench, task: str, model: Path, limit: tuple[float, str]) -
         bench.command(f"json/{task}", limit, "signet-agent", "predict", *given, "--json")
         bench.command(f"last/{task}", limit, "signet-agent", "predict", *given, "--last")
         bench.command(f"export/{task}", bench.start_peer, "signet", "export", model, "--to", "model.onnx", writes="")
+    if task in ("classifier", "forecast", "anomalies", "logarithms", "faults"):
+        time_following(bench, f"follow/{task}", model, bench.data(kind), limit)
+    if task in ("anomalies", "faults"):
+        time_following(bench, f"follow-alarms/{task}", model, bench.data(kind), limit, "--alarms")
     if task == "faults":
         (bench.folder / "agent.toml").write_text(f'data.path = "{bench.data(kind)}"\nmodel.file = "{model}"\n')
         bench.command("label/faults", limit, "signet-agent", "label", "--config", "agent.toml", writes="")
@@ -211,40 +158,6 @@ def time_coordinator(bench: Bench, rule: str) -> None:
         bench.report(f"ask/{name}", cost, *bench.start_peer)
 
 
-def time_alarms(bench: Bench, _: str) -> None:
-    """A thousand boards at size 1, each with 1,500 alarms and 200 marks. A row has the times of the command and of the
-    coordinator. The peer is Python, which parses the JSON of the alarms that the row counts."""
-    folder, boards = bench.folder / "alarms", round(1000 * bench.size)
-    folder.mkdir()
-    bench.builds[0].run(folder, bench.builds[0].folder / "tests/bench/bench_alarm_books", str(boards))
-
-    def measure(build: Build) -> list[Cost]:
-        page = f"http://127.0.0.1:{free_ports()}"
-        coordinator = Daemon([f"{build.programs[1]}/signet-coordinator", "serve", "--page", page, "--listen",
-                              f"tcp://127.0.0.1:{free_ports()}"], folder, folder / "log")
-
-        def cost_of(*words: str) -> Cost:
-            """Without words, that of the page's view."""
-            before = processor_s(coordinator.pid)
-            if not words:
-                with urllib.request.urlopen(page + "/data/alarms") as answer:
-                    answer.read()
-            own = build.run(folder, "signet", "alarms", *words, "--timeout-s", "60").seconds if words else 0
-            return Cost(own + processor_s(coordinator.pid) - before)
-
-        try:
-            wait_for(lambda: "ready to begin a run" in coordinator.text(), "the coordinator")
-            return [Cost(processor_s(coordinator.pid)), cost_of("--days", "7"), cost_of(), cost_of(),
-                    cost_of("board-1"), cost_of("board-1", "--json")]
-        finally:
-            coordinator.stop()
-
-    costs = bench.least(measure)
-    board_s = own_time_s(functools.partial(json.loads, (folder / "output").read_text()))
-    for name, cost in zip(ALARM_ROWS, costs):
-        bench.report(f"alarms/{name}", cost, board_s * (1 if name.startswith("board") else boards), "Python's JSON")
-
-
 def time_torch(bench: Bench, use: str) -> None:
     """Trainer plus agent for one batch. The first two batches do not count, because they include the start."""
     name, _, variant = use.partition("+")
@@ -265,7 +178,8 @@ def time_torch(bench: Bench, use: str) -> None:
             fleet.write_job(figures["parameters"], rounds, f"training.batch = {BATCH}", "round.deadline_min_s = 120",
                             "round.silence_s = 120", *rule)
             fleet.night()
-            marks = np.loadtxt(fleet.folder / "marks.txt")
+            marks = np.load(fleet.folder / "marks.npy")
+        marks = marks[marks[:, 1] > 0]
         steady = marks[marks[:, 0] >= 2 * BATCH]
         samples, seconds = steady[-1] - steady[0]
         # With its share of the probes, a batch has more samples than BATCH.
@@ -275,8 +189,7 @@ def time_torch(bench: Bench, use: str) -> None:
     bench.report(f"torch/{use}", costs[0], min(plain), "PyTorch's loop")
 
 
-TASK_ROWS = "night1 night2 simulate predict evaluate plot json last export label".split()
-ALARM_ROWS = "start fleet view view-again board board-json".split()
+TASK_ROWS = "night1 night2 simulate predict evaluate plot json last export follow follow-alarms label".split()
 TORCH = "dense10k dense10k+loader cnn lstm dense1m dense1m+rotated dense10m".split()
 #: A function, its argument, and the names of the rows that it may report.
 USES: list[tuple[Callable[[Bench, str], None], str, list[str]]] = [
@@ -286,6 +199,7 @@ USES: list[tuple[Callable[[Bench, str], None], str, list[str]]] = [
     *((time_task, task, [f"{row}/{task}" for row in TASK_ROWS if row != "label" or task == "faults"])
       for task in TASKS),
     (time_alarms, "", [f"alarms/{row}" for row in ALARM_ROWS]),
+    (time_marking, "faults", ["mark/faults"]),
     (time_privacy, "table", ["private/table"]),
     *((time_coordinator, rule, [f"round/{rule}"] + ["ask/"] * (rule == "carry")) for rule in RULES),
     *((time_torch, use, [f"torch/{use}"]) for use in TORCH)]

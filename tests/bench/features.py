@@ -17,8 +17,9 @@ from typing import Any, Sequence
 os.environ |= {"OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1"}  # NumPy reads them when it is imported.
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from feature_bench import Bench  # noqa: E402
 from feature_fleet import Build, Cost  # noqa: E402
-from feature_uses import USES, Bench  # noqa: E402
+from feature_uses import USES  # noqa: E402
 
 
 def measure(options: argparse.Namespace, size: float, folder: Path) -> list[dict[str, Any]]:
@@ -28,7 +29,7 @@ def measure(options: argparse.Namespace, size: float, folder: Path) -> list[dict
         own, other = costs[0], costs[-1]
         rows.append({"name": name, "size": size, "seconds": own.seconds, "peer": peer, "peer_seconds": peer_s})
         line = f"{name:<26}{size:5g}{1e3 * own.seconds:10.2f}{own.seconds / peer_s:9.2f}  {peer:<19}"
-        if options.beside:
+        if len(costs) > 1:
             is_equal = own.output == other.output if own.output else None
             rows[-1] |= {"beside_seconds": other.seconds, "equal_output": is_equal}
             line += f"{1e3 * other.seconds:10.2f}{own.seconds / other.seconds:7.2f}  "
