@@ -189,8 +189,9 @@ std::vector<double> relative_sizes(std::span<const double> values) {
   for (const double value : values)
     if (value != 0 && !std::isnan(value)) sizes.push_back(1 + std::abs(value));
   if (sizes.empty()) return sizes;
-  std::ranges::sort(sizes);
-  const double usual = sizes[(sizes.size() - 1) * 9 / 10];
+  const auto percentile = sizes.begin() + (std::ssize(sizes) - 1) * 9 / 10;
+  std::ranges::nth_element(sizes, percentile);
+  const double usual = *percentile;
   for (double& size : sizes) size /= usual;
   return sizes;
 }
