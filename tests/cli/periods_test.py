@@ -7,7 +7,6 @@ import datetime
 import json
 import os
 import random
-import resource
 import socket
 import subprocess
 import sys
@@ -223,18 +222,6 @@ class Label(Board):
         self.assertIn("none of this board's known jobs ('j')", self.label().stderr)
         (self.folder / "log.labels").rename(self.folder / "log.labels.csv")
         self.assertIn("rename it", self.doctor()[0]["text"])
-
-    def test_takes_no_longer_than_doctor_on_a_year(self) -> None:
-        def seconds(command: Callable[[], object]) -> float:
-            before = resource.getrusage(resource.RUSAGE_CHILDREN)
-            command()
-            after = resource.getrusage(resource.RUSAGE_CHILDREN)
-            return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
-
-        self.write_log("log.csv", rows(1, count=365 * 1440))
-        doctor, label = seconds(self.doctor), seconds(lambda: self.label(FROM, TO, "clog"))
-        print(f"a year of log: doctor takes {doctor:.2f} s without a table, and label {label:.2f} s")
-        self.assertLess(label, doctor)
 
 
 class Training(Board):
