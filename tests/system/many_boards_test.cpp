@@ -164,6 +164,20 @@ TEST_CASE("a card joins once, however often it is interrupted, and loses its tok
   CHECK((text_of(scene.config(0)) == config && text_of(scene.key(0)) == key));
 }
 
+TEST_CASE("a card says that it waits for its coordinator, and joins when that answers",
+          "[system][keys]") {
+  KeysScene scene(two_boards());
+  auto coordinator = scene.start_and_wait();
+  const std::string file = flash_card(scene, scene.token());
+  coordinator.signal(SIGSTOP);
+  auto joining = join_unnamed(scene, 0, {"--boot-folder", scene / "boot"});
+  require_soon(scene, [&] { return joining.says("no answer yet; still trying"); });
+  CHECK(exists(file));
+  coordinator.signal(SIGCONT);
+  require_exit(scene, joining, 0);
+  CHECK_FALSE(exists(file));
+}
+
 TEST_CASE("a token file that cannot be deleted is reported", "[system][keys]") {
   KeysScene scene(two_boards());
   auto coordinator = scene.start_and_wait();

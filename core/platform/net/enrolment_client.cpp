@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 #include <ranges>
+#include <utility>
 
 #include "core/base/endpoint.hpp"
 #include "core/base/far_timers.hpp"
 #include "core/platform/clock.hpp"
+#include "core/platform/log.hpp"
 #include "core/platform/net/reach.hpp"
 #include "core/platform/net/transport.hpp"
 
@@ -64,6 +67,7 @@ Result<Bytes> request_enrolment(const EnrolmentServer& server, const KeyPair& ow
   Instant ask_at = start;
   Duration wait = kAskAgain;
   bool has_other_key = false;
+  std::optional<bool> warned_of_key;
   Received answer;
   while (!transport.receive(answer)) {
     const Instant now = steady_now();
@@ -74,6 +78,10 @@ Result<Bytes> request_enrolment(const EnrolmentServer& server, const KeyPair& ow
     const bool is_sure = transport.has_tried_all() && now - start >= timeout / kPartsOfTimeout;
     if (has_other_key && (is_sure || now >= end)) return other_key(server);
     if (now >= end) return no_answer(server);
+    // A board that joins at boot may wait for weeks, and its journal must say why.
+    if (now - start >= kConnectMax && std::exchange(warned_of_key, has_other_key) != has_other_key)
+      log_warning("{}; still trying",
+                  has_other_key ? other_key(server).message : server.address + ": no answer yet");
     if (now >= ask_at && transport.send({to_bytes(request)})) {
       ask_at = now + wait;
       wait = std::min(wait * 3 / 2, kFarPauseMax);
