@@ -9,6 +9,7 @@
 #include "agent/label/period_survey.hpp"
 #include "agent/label/table_edit.hpp"
 #include "agent/model/board_labels.hpp"
+#include "core/base/cause.hpp"
 #include "core/data/names.hpp"
 #include "core/input/periods/log_times.hpp"
 #include "core/platform/files/data_files.hpp"
