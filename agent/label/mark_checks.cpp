@@ -26,6 +26,11 @@ bool is_in_force(const Mark& mark) {
   return mark.outcome == MarkOutcome::Taken && !mark.is_withdrawn;
 }
 
+/// Unlike Mark::replaces(), this ignores their jobs, which may share a log.
+bool corrects(const Mark& mark, const Mark& earlier) {
+  return earlier.number < mark.number && mark.starts_with(earlier);
+}
+
 Period period_of(const Mark& mark) {
   return {.place = {},
           .from = written_time(mark.from),
@@ -64,15 +69,16 @@ class LogMarks {
     std::vector<Mark*> together;
     for (Mark* mark : marks_) {
       if (!is_open(*mark)) continue;
-      together.push_back(mark);
-      if (!is_correction(*mark)) continue;
+      if (!is_correction(*mark)) {
+        together.push_back(mark);
+        continue;
+      }
       // Its outcome decides which rows are free for the later marks.
-      decide(std::span(together).first(together.size() - 1), *settings);
+      decide(std::exchange(together, {}), *settings);
       decide({&mark, 1}, *settings);
       if (is_open(*mark)) return;
       if (is_in_force(*mark))
         std::erase_if(periods_, [mark](const Claim& claim) { return claim.yields_to(*mark); });
-      together.clear();
     }
     decide(together, *settings);
   }
@@ -82,15 +88,12 @@ class LogMarks {
     Period period;
     const Mark* mark = nullptr;  ///< null for a line of the owner's tables
 
-    bool yields_to(const Mark& other) const {
-      return mark != nullptr && mark->number < other.number && other.starts_with(*mark);
-    }
+    bool yields_to(const Mark& other) const { return mark != nullptr && corrects(other, *mark); }
   };
 
   bool is_correction(const Mark& mark) const {
-    return std::ranges::any_of(marks_, [&mark](const Mark* earlier) {
-      return earlier->number < mark.number && mark.starts_with(*earlier);
-    });
+    return std::ranges::any_of(marks_,
+                               [&mark](const Mark* earlier) { return corrects(mark, *earlier); });
   }
 
   /// These marks have different starts, so that they fit into one table.
@@ -210,7 +213,7 @@ class LogMarks {
 void replace_earlier(const Mark& taken, std::vector<Mark>& marks) {
   std::erase_if(marks, [&](const Mark& earlier) { return taken.replaces(earlier); });
   for (Mark& earlier : marks)
-    if (earlier.number < taken.number && taken.starts_with(earlier) && taken.log == earlier.log &&
+    if (corrects(taken, earlier) && taken.log == earlier.log &&
         (is_open(earlier) || is_in_force(earlier) || earlier.outcome == MarkOutcome::BeforeLog))
       earlier.outcome = MarkOutcome::Replaced;
 }

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <chrono>
-#include <optional>
 #include <ranges>
+#include <string>
 #include <utility>
 
 #include "core/base/endpoint.hpp"
@@ -67,7 +67,7 @@ Result<Bytes> request_enrolment(const EnrolmentServer& server, const KeyPair& ow
   Instant ask_at = start;
   Duration wait = kAskAgain;
   bool has_other_key = false;
-  std::optional<bool> warned_of_key;
+  std::string logged_reason;
   Received answer;
   while (!transport.receive(answer)) {
     const Instant now = steady_now();
@@ -79,9 +79,10 @@ Result<Bytes> request_enrolment(const EnrolmentServer& server, const KeyPair& ow
     if (has_other_key && (is_sure || now >= end)) return other_key(server);
     if (now >= end) return no_answer(server);
     // A board that joins at boot may wait for weeks, and its journal must say why.
-    if (now - start >= kConnectMax && std::exchange(warned_of_key, has_other_key) != has_other_key)
-      log_warning("{}; still trying",
-                  has_other_key ? other_key(server).message : server.address + ": no answer yet");
+    const std::string reason =
+        has_other_key ? other_key(server).message : server.address + ": no answer yet";
+    if (now - start >= kConnectMax && std::exchange(logged_reason, reason) != reason)
+      log_warning("{}; still trying", reason);
     if (now >= ask_at && transport.send({to_bytes(request)})) {
       ask_at = now + wait;
       wait = std::min(wait * 3 / 2, kFarPauseMax);
