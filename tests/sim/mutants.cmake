@@ -10,6 +10,11 @@ function(signet_mutant name what source old new)
   file(GENERATE OUTPUT ${folder}/old CONTENT "${old}")
   file(GENERATE OUTPUT ${folder}/new CONTENT "${new}")
   file(APPEND ${CMAKE_CURRENT_BINARY_DIR}/mutants.list "${name}\t${what}\t${tag}\n")
+  file(APPEND ${CMAKE_CURRENT_BINARY_DIR}/mutate_all.cmake "set(NAME ${name})
+set(SOURCE [[${PROJECT_SOURCE_DIR}/${source}]])
+set(FOLDER [[${folder}]])
+include([[${CMAKE_CURRENT_SOURCE_DIR}/mutate.cmake]])
+")
   add_custom_command(OUTPUT ${folder}/mutant.cpp
     COMMAND ${CMAKE_COMMAND} -DNAME=${name} -DSOURCE=${PROJECT_SOURCE_DIR}/${source} -DFOLDER=${folder}
             -P ${CMAKE_CURRENT_SOURCE_DIR}/mutate.cmake
@@ -30,10 +35,16 @@ function(signet_mutant name what source old new)
     target_link_libraries(sim_mutant_${name} PRIVATE
       signet_sim_main signet_faulty_fleet signet_crash_disk signet::simulation)
   endif()
+  # An error often leaves a name unused.
+  target_compile_options(sim_mutant_${name} PRIVATE -w)
   target_link_options(sim_mutant_${name} PRIVATE -s LINKER:--allow-multiple-definition)
 endfunction()
 
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/mutants.list "")
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/mutate_all.cmake "")
+# The mutants are seldom built, so the quick suite notices when a change of the code outdates one.
+add_test(NAME "sim: each deliberate error still fits its source" COMMAND ${CMAKE_COMMAND} -P mutate_all.cmake)
+set_tests_properties("sim: each deliberate error still fits its source" PROPERTIES LABELS "tests/sim;quick")
 
 # --- invariant 1: saved before told, and never missing ---------------------------------------
 
@@ -313,11 +324,11 @@ signet_mutant(life-late-offer "a run counts as finished before its model is offe
 [[if (over) return add(OfferModel]] [[if (over) add(SaveUnfinished{postponed()});
   if (over) return add(OfferModel]] weeks)
 signet_mutant(life-fleet-shrinks "a job forgets the boards that missed a run"
-  coordinator/deployment/deployments.cpp
-[[std::set<std::string> added;]] [[std::set<std::string> added; known.boards.clear();]] weeks)
+  coordinator/deployment/history.cpp
+[[void note_last(const RunAttendance& ended) {]] [[void note_last(const RunAttendance& ended) { job_.boards.clear();]] weeks)
 signet_mutant(life-roll-back "a board gets an offer that is older than its model"
   coordinator/deployment/deployments.cpp
-[[model.offer > offer.offer.id]] [[false]] weeks)
+[[model->offer > offer.offer.id]] [[false]] weeks)
 signet_mutant(life-all-attend "a board takes part however rarely it votes"
   coordinator/round/attendance.cpp
 [[if (lacked == 0) return {};]] [[if (member.statistics.voted_rounds() > 0) return {};]] weeks)
@@ -326,7 +337,7 @@ signet_mutant(life-votes-forgotten "a restart erases a run's absences"
 [[if (saved.empty()) return next;]] [[return next;]] weeks)
 signet_mutant(life-week-from-offer "the limit of withholding counts from the last offer"
   coordinator/deployment/withholding.cpp
-[[job.last.time - job.withheld_since]] [[job.last.time - job.good_time]] weeks)
+[[job.last.time - since]] [[job.last.time - job.reference.time]] weeks)
 signet_mutant(life-withheld-in-vain "a run is withheld for a board that the model lacks already"
-  coordinator/deployment/deployments.cpp
-[[board.in_model && !board.last]] [[!board.last]] weeks)
+  coordinator/deployment/history.cpp
+[[reference.part_of(name).in_model && !board.last]] [[!board.last]] weeks)
