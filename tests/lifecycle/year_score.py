@@ -3,6 +3,7 @@
 import glob
 import os
 import shutil
+import statistics
 from pathlib import Path
 
 from processes import require
@@ -67,8 +68,8 @@ class Scorer:
         self.error, self.recalls = self.measure(in_use)
 
     def against_new(self, board, new):
-        """ "" if the model of look_at() is as good."""
-        error, _ = self.measure(new)
+        """ "" if the model of look_at() is as good as the `new` ones on average."""
+        error = statistics.mean(self.measure(model)[0] for model in new)
         self.worst = max(self.worst, self.error - error if self.recalls else self.error / error)
         factor, margin = LIMITS[self.world.kind]
         is_worse = self.error > factor * error + margin

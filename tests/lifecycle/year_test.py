@@ -50,6 +50,7 @@ CONNECTED = {"slow": "too_slow", "early crash": "no_trainer", "late crash": "no_
 NO_COORDINATOR, FAILED, STOPPED, USELESS = 6, 8, 10, 12
 SHORT_FORM = (0, 3, 5, 6, 9)  # classes, forecast, external, anomalies, and classes of 0.4; ./dev nights plays all
 NEW_MODEL_EVERY = 3  # weeks
+PRIVATE_REPEATS = 5
 FIRST_WEEK = max(WEEKS_KEPT.values())
 
 
@@ -267,7 +268,10 @@ class Year:
         compares = is_due and is_healthy and self.kind != "external" and event not in ("stop", "liars", "repaired unit")
         # Private noise has no seed, and the short form must give the same result each time.
         compares = compares and (self.kind != "private" or self.weeks >= 30)
-        new = self.scorer.new_models(self.history, 0) if compares else {}
+        # With the run's own seed, the two models differ by what the fleet did, and less by chance. The noise of a
+        # private job remains, so several new models are averaged.
+        repeats = PRIVATE_REPEATS if self.kind == "private" else 1
+        new = [self.scorer.new_models(self.history, self.week) for _ in range(repeats if compares else 0)]
         # Only the rounds of older jobs do not wait for each board.
         has_missed_rounds = self.is_older and event in ("stall", "kills") and self.compares and any(
             re.search(r"missed \d+ of", remark) for remark in self.fleet.ask("status")["slow_boards"])
@@ -287,7 +291,7 @@ class Year:
                 require(not offered or earlier != self.in_use[board], f"{board} has not taken the model")
                 self.check_parameters(board, event)
             elif board not in self.unjudged:
-                self.judge(board, event, decision, new.get(board))
+                self.judge(board, event, decision, [models[board] for models in new])
 
     def check_parameters(self, board, event):
         """A board keeps each parameter that it has learned, unless the job accepts runs without a board."""
@@ -350,7 +354,7 @@ def print_scatter(programs, seed, weeks):
             for board in year.history:
                 for one, other in pair, reversed(pair):
                     year.scorer.look_at(board, week, one[board])
-                    year.scorer.against_new(board, other[board])
+                    year.scorer.against_new(board, [other[board]])
     print(f"seed {seed}, {year.kind}: {year.scorer.worst:.3f}", flush=True)
 
 
