@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
+#include <optional>
 #include <string>
 #include <utility>
 
 #include "agent/trainer/batch_source.hpp"
 #include "agent/trainer/held_out.hpp"
+#include "agent/trainer/own_scale.hpp"
 #include "core/base/margins.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
@@ -85,6 +88,7 @@ class Adapter {
         cancelled_(cancelled),
         count_(among.empty() ? samples.data.size() : among.size()),
         passes_(job.data.series.forecasts() ? kPassesOfForecast : kPasses),
+        may_use_own_scale_(may_use_own_scale(job)),
         source_(batch_source(job, samples.data, std::move(among))),
         sampler_(job.seed, 0, samples.data.size(), kBatch, std::move(source_.samples)),
         network_(network_of(with_adapted_layers(job.model))),
@@ -110,12 +114,23 @@ class Adapter {
     return *std::move(made);
   }
 
+  /// From the first batches.
+  std::optional<OwnScale> own_scale() {
+    std::vector<std::size_t> indices;
+    for (std::size_t step = 0; step < kBatchesCompared; ++step)
+      std::ranges::copy(sampler_.draw(RoundId{step}), std::back_inserter(indices));
+    samples_.data.gather(indices, samples_.normalisation, batch_);
+    return OwnScale::of_small_site(batch_.view());
+  }
+
   /// The loss of batch `step`; leaves its gradient in gradient_.
-  Result<double> loss_of(std::size_t step, std::span<const float> parameters) {
+  Result<double> loss_of(std::size_t step, std::span<const float> parameters,
+                         const std::optional<OwnScale>& scale = {}) {
     if (cancelled_ && cancelled_()) return cancellation();
     samples_.data.gather(sampler_.draw(RoundId{step}), samples_.normalisation, batch_);
     if (!batch_.problem.empty())
       return Error{ErrorKind::Corrupt, "the data cannot be read: " + batch_.problem};
+    if (scale) scale->apply(batch_);
     const double loss = network_.loss_and_gradient(parameters, batch_.view(), step, gradient_);
     // Adam squares the gradient.
     const bool finite =
@@ -135,6 +150,7 @@ class Adapter {
   }
 
   Result<std::vector<float>> train(std::span<const float> shared) {
+    const auto scale = may_use_own_scale_ ? own_scale() : std::nullopt;
     const std::size_t steps = std::clamp<std::size_t>(count_ / (kBatch / passes_), 1, kStepsMax);
     const auto decay =
         static_cast<float>(std::min(kPrior / static_cast<double>(count_), kDecayMax));
@@ -145,16 +161,18 @@ class Adapter {
         x[i] -= adam.change(place, gradient_[place] + decay * (x[i] - shared[i]));
     };
     for (std::size_t step = 0; step < steps; ++step) {
-      if (const auto loss = loss_of(step, x); !loss) return loss.error();
+      if (const auto loss = loss_of(step, x, scale); !loss) return loss.error();
       adam.begin_step(rate_of(step, steps));
       network_.frozen().for_each_trained(x.size(), update);
     }
+    if (scale) scale->fold(network_.blocks(), x);
     return x;
   }
 
   OwnSamples samples_;
   const Cancelled& cancelled_;
   std::size_t count_, passes_;
+  bool may_use_own_scale_;
   BatchSource source_;  // sampler_ takes its samples
   Sampler sampler_;
   Network network_;

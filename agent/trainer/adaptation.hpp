@@ -28,13 +28,13 @@ Status check_adaptation(const Job& job, const Dataset& data);
 
 /// Trains a copy of `shared` ([dimension] of job.model) on all samples: 32 passes, or four for a
 /// forecast, but at most 300 steps of Adam with batches of 64. Frozen and local layers stay as they
-/// are, and so do all but the last layer of a classifier. The same arguments give the same bits on
-/// one machine.
+/// are, and so do all but the last layer of a classifier. A small site adapts a forecast in its
+/// own scale (own_scale.hpp). The same arguments give the same bits on one machine.
 ///
 /// Fails like check_adaptation(); with Corrupt if the samples cannot be read, or if the copy is not
 /// finite or fits them clearly worse than `shared`; and with Unavailable if it was cancelled.
 ///
-/// Memory: 4 d floats, a batch, and the scratch of a network.
+/// Memory: 4 d floats, 16 batches, and the scratch of a network.
 Result<std::vector<float>> adapt(const Job& job, std::span<const float> shared,
                                  const OwnSamples& samples, const Cancelled& cancelled = {});
 

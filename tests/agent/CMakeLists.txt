@@ -18,7 +18,7 @@ signet_add_tests(guest PROGRAM agent SOURCES guest/guest_test.cpp guest/hours_te
 signet_add_tests(agent_board PROGRAM agent SOURCES board/board_files_test.cpp
   LINK signet::agent_board)
 signet_add_tests(trainer SOURCES trainer/adaptation_test.cpp trainer/batch_spread_test.cpp trainer/held_out_test.cpp trainer/learner_test.cpp trainer/own_layers_test.cpp trainer/renewal_test.cpp
-  trainer/rotated_steps_test.cpp trainer/secant_test.cpp trainer/threads_test.cpp
+  trainer/own_scale_test.cpp trainer/rotated_steps_test.cpp trainer/secant_test.cpp trainer/threads_test.cpp
   LINK signet::platform signet::agent_trainer)
 signet_add_tests(external_trainer
   SOURCES external/external_trainer_test.cpp external/trainer_message_test.cpp external/trainer_secant_test.cpp

@@ -105,6 +105,21 @@ class Init(Workbench):
         self.assertEqual(loss(280, 0, "--target", "wind,rain"), "mean_squared_error")
         self.assertEqual(loss(280, 0, "--forecast", "rain", "--ahead", "1"), "mean_absolute_error")
 
+    def test_the_forecast_of_a_small_site_is_as_good_as_that_of_a_large_one(self) -> None:
+        """The sites have two weeks of a daily load, and two sensors that do not matter."""
+        sizes, header = [40, 2, 1], ["time", "kw", "wind", "damp"]
+        for site, size in enumerate(sizes):
+            rows = [[hour(i), size * self.noisy(2 + math.sin(i * math.pi / 12), 0.2), self.noisy(10), self.noisy(10)]
+                    for i in range(1008)]
+            self.write_table(f"sites/{site}.csv", header, rows[:336])
+            self.write_table(f"later/{site}.csv", header, rows[336:])
+        self.init("sites", "--forecast", "kw", "--ahead", "6h")
+        for seed in "1", "2", "3":
+            self.simulate("--boards", "sites", "--seed", seed, "--export", "m.safetensors")
+            errors = [json.loads(self.signet("evaluate", f"m.{site}.safetensors", f"later/{site}.csv", "--json").stdout)
+                      ["mean_error"] / size for site, size in enumerate(sizes)]
+            self.assertLess(max(errors), 1.25 * min(errors), errors)
+
     def test_a_forecast_warns_of_a_shifted_copy_only(self) -> None:
         load = [self.noisy(10 + 3 * math.sin(i * math.pi / 12), 0.5) for i in range(3006)]
         self.write_table("a.csv", ["time", "kw", "watts", "later"],
