@@ -56,14 +56,9 @@ class Search {
     if (needs_action) affected.urgent.push_back(board);
   }
 
-  /// A run in review is about to become the reference.
-  bool is_in_model(const std::string& board) const {
-    const bool is_in_review = job_.other && job_.standing_of(job_.deployed) == Standing::InReview;
-    return (is_in_review ? *job_.other : job_.reference).part_of(board).in_model;
-  }
-
   void look_at_member(const std::string& board, const JobBoard& member) {
-    if (job_.reference.run != 0 && job_.last.needs_all && !is_in_model(board))
+    if (job_.reference.run != 0 && job_.last.needs_all &&
+        !job_.expected_reference().part_of(board).in_model)
       add(Problem::NotInModel, board, "", false);
     const Connection* connection = connection_of(board);
     if (is_reconnecting(board, member)) return add(Problem::Reconnecting, board, "", false);

@@ -217,7 +217,8 @@ std::vector<std::string> Deployments::own_classes(const std::vector<std::string>
 std::map<std::string, std::uint64_t> Deployments::usual_samples(const std::string& job,
                                                                 std::uint64_t settings) const {
   std::map<std::string, std::uint64_t> samples;
-  if (const Reference& reference = history(job).reference; reference.settings == settings)
+  if (const Reference& reference = history(job).expected_reference();
+      reference.settings == settings)
     for (const auto& [name, part] : reference.boards) samples[name] = part.usual_samples;
   return samples;
 }

@@ -321,6 +321,10 @@ Standing JobHistory::standing_of(std::uint64_t number) const {
   return run == nullptr ? Standing::None : run->standing;
 }
 
+const Reference& JobHistory::expected_reference() const {
+  return other && standing_of(deployed) == Standing::InReview ? *other : reference;
+}
+
 JudgedRun JobHistory::good_run() const {
   const auto good = std::ranges::find_if(runs.rbegin(), runs.rend(), is_good, &JudgedRun::standing);
   if (good != runs.rend() && (is_good(standing_of(reference.run)) || good->time >= reference.time))

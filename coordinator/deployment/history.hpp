@@ -154,6 +154,8 @@ struct JobHistory {
   /// Null if the run has not finished, or was deleted.
   const JudgedRun* find(std::uint64_t number) const;
   Standing standing_of(std::uint64_t number) const;
+  /// The `reference`, or that of a run in review, which counts as good until it is declined.
+  const Reference& expected_reference() const;
   /// The last run that is_good(), also if it was deleted since; its number is 0 if there is none.
   JudgedRun good_run() const;
   /// The last run, if it needs the owner; otherwise null. A declined one does until the next order.

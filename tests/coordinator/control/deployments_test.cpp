@@ -784,6 +784,22 @@ TEST_CASE("the usual size of a log ends only with other [data], or when a shrunk
          std::map<std::string, std::uint64_t>{{"a", 1000}, {"b", 18}, {"c", 1000}}));
 }
 
+TEST_CASE("a deployed shrunken log is accepted during the review, and not after a decline",
+          "[deployments]") {
+  GoodFleet fleet;
+  RunAttendance run = GoodFleet::run_of({"a", "b", "c"});
+  run.boards["b"] = {.attendance = {Absence::ShrunkenLog}, .samples = 18};
+  REQUIRE(fleet.night(run) == "it was trained without 'b'");
+  SavedOffer saved = Fleet::offer_of(2);
+  saved.offer.review = OfferReview::Open;
+  REQUIRE(fleet.Deployments::deploy({2}, run, saved, 100));
+  REQUIRE(fleet.room().standing_of(2) == Standing::InReview);
+  CHECK(fleet.usual_samples("room", 0).at("b") == 18);
+  for (const char* board : {"a", "b"}) fleet.answer(board, OfferOutcome::Declined, 1);
+  fleet.note("room", ReviewClosed{});
+  CHECK(fleet.usual_samples("room", 0).at("b") == 1000);
+}
+
 TEST_CASE("a run is withheld if the coordinator does not know the fleet's last model",
           "[deployments]") {
   GoodFleet fleet;
