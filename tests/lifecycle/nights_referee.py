@@ -72,9 +72,14 @@ class Referee:
         self.may_lack[run.number] = set(self.given_up)
         self.data_version, self.withheld_since = run.data_version, None
 
-    def note_deployment(self, run):
-        self.large -= run.shrunken
-        self.note_offer(run)
+    def note_deployment(self, run, is_declined):
+        """A declined run is no reference, but the boards that found its model good use it."""
+        if is_declined:
+            self.members |= run.ready - self.former
+            self.may_lack[run.number] = set(self.given_up)
+        else:
+            self.large -= run.shrunken
+            self.note_offer(run)
 
     def check_verdict(self, run, code, is_withheld):
         """Rule 2: a run is withheld for what would be lost, for nothing else, and for a week."""

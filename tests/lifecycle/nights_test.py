@@ -273,7 +273,8 @@ class History:
             elif words == ["deploy", self.last_run.number] and not any(board.has("shrunken") for board in named):
                 self.run_command(*words)
                 self.referee.accept_loss(named)
-                self.referee.note_deployment(self.last_run)
+                self.pumps.settle()
+                self.referee.note_deployment(self.last_run, self.listed(self.last_run)["standing"] == "declined")
             elif words == ["resume", self.last_run.number] and any(board.votes() for board in self.pumps.boards):
                 run = self.referee.expect_run(self.data_version)
                 run.number = words[1]
