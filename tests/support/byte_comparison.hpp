@@ -61,6 +61,10 @@ struct StringMaker<std::vector<std::byte>> {
   }
 };
 
+// The base class has no virtual destructor in Catch2 3.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wnon-virtual-dtor"
+
 /// A StringMaker sees only one side of a comparison.
 template <signet::test::ByteString Left, signet::test::ByteString Right>
 class BinaryExpr<Left, Right> : public ITransientExpression {
@@ -83,5 +87,7 @@ class BinaryExpr<Left, Right> : public ITransientExpression {
   StringRef sign_;
   Right right_;
 };
+
+#pragma GCC diagnostic pop
 
 }  // namespace Catch
