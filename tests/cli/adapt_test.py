@@ -223,11 +223,12 @@ class Adapt(Workbench):
         self.assertIn(f"cellar {reason}", self.simulate("--boards", "boards")["log"])
 
     def test_the_copy_of_a_private_model_claims_no_epsilon_and_is_not_reported(self) -> None:
+        """The rooms differ, because a board keeps a shared model that its copy cannot improve."""
         rng = random.Random(2)
-        for board in OFFSETS:
+        for board, limit in zip(OFFSETS, (900, 1100), strict=True):
             rows = [(round(rng.uniform(15, 30), 1), rng.randrange(400, 1600)) for _ in range(2000)]
             self.write_table(f"boards/{board}.csv", ["celsius", "co2", "state"],
-                             [(*row, "occupied" if row[1] > 1000 else "empty") for row in rows])
+                             [(*row, "occupied" if row[1] > limit else "empty") for row in rows])
         self.write("job.toml", 'training.adapt = "yes"\n' + re.sub(r"agents = \d+", "agents = 2", PRIVATE_JOB))
         self.export()
         report = self.train()
