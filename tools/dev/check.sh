@@ -7,7 +7,7 @@ readonly tidy_since=aed1f7c types_since=dc27f01
 # The last release has passed clang-tidy, so that only the lines that changed since then are checked.
 readonly tidy_passed=d7fc86d7
 # This revision has passed the whole ./dev check32, so that --changed starts there.
-readonly check32_passed=32991d30
+readonly check32_passed=1bdf700d
 
 # Files of the tree with these endings, including new ones, but no ignored ones.
 files_named() { # PATTERN...
