@@ -425,20 +425,28 @@ class Retraining(FleetCase):
             return "time,kw\n" + "".join(f"2025-01-{1 + hour // 24:02} {hour % 24:02}:00,"
                                          f"{size * (hour % 24 + dice.gauss(0, 1)):.3f}\n" for hour in range(28 * 24))
 
-        def train(job, code=0):
+        def train(job):
             write(self.fleet.path("job.toml"), job)
             self.fleet.await_boards()
             done = self.fleet.signet("start", "job.toml", "--wait", "--agents", "4", "--rounds", "100")
-            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
             return done.stdout
+
+        def errors():
+            """Of the networks of the boards whose logs stay sound."""
+            return [self.fleet.ask("evaluate", self.fleet.model(board), self.fleet.log(board))["mean_error"]
+                    for board in "bcd"]
 
         self.open()
         for board, size in zip("abcd", (1, 2, 3, 40)):
             self.add(board, text=loads(size))
         job = self.fleet.signet("init", self.fleet.log("a"), "--name", "j", "--forecast", "kw", "--ahead", "1h").stdout
         self.assertNotIn("odd data", train(job))
+        before = errors()
         write(self.fleet.log("a"), loads(1000))
-        self.assertRegex(train(job, USELESS), "run 2 was declined by .*; odd data: 'a'[;\n]")
+        self.assertRegex(train(job), "needs attention: .*; odd data: 'a'[;\n]")
+        for old, new in zip(before, errors(), strict=True):
+            self.assertLess(new, 1.25 * old)
         self.assertNotEqual(self.states()["a"][0], "held_back")  # The last house that heats is as far.
         self.assertRegex(self.fleet.signet("agents").stdout, r"\na .*its values vary far more")
         self.assertNotIn("odd data", train(job.replace("[data]\n", '[data]\nnormalise = "board"\n')))
