@@ -20,8 +20,10 @@ from retrained_fleet import RetrainedFleet, labels, write
 from retraining_test import JOB, rows
 
 PYTHON = Path(__file__).resolve().parents[2] / "python"
+# The job has the rounds of docs/trainer.md. The example draws new samples for each run, so a run that stops halfway
+# can end with four times the loss of the one before, and is then withheld.
 EXTERNAL = {"name": '"j"', "model.type": '"external"', "model.parameters": "3", "model.start": '"start.safetensors"',
-            "stop.rounds": "30", "state.durability": '"snapshot"'}
+            "stop.rounds": "400", "state.durability": '"snapshot"'}
 WARM_RUNS = 5
 
 
