@@ -25,9 +25,15 @@ set(SIGNET_CPU "baseline" CACHE STRING
 
 find_program(SIGNET_CCACHE ccache)
 if(SIGNET_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  # ccache takes a wrapper named c++ for an unknown compiler, whose precompiled headers no other clone may use.
+  set(signet_ccache_compiler auto)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    set(signet_ccache_compiler gcc)
+  endif()
   # Relative paths, so that all clones share the cache. Without the sloppiness it takes no precompiled headers.
   set(CMAKE_CXX_COMPILER_LAUNCHER
       ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      CCACHE_COMPILERTYPE=${signet_ccache_compiler}
       LC_ALL=C.UTF-8  # as in ./dev, because ccache keeps separate results for each locale
       CCACHE_SLOPPINESS=pch_defines,time_macros ${SIGNET_CCACHE})
 endif()

@@ -30,6 +30,10 @@ if(NOT CMAKE_CROSSCOMPILING)
     skips_test.sh)
   signet_add_script("tidy: ./dev test builds and runs the quick suite, a folder, or all tests"
     suites_test.sh)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    signet_add_script("tidy: a second clone takes its compiled files from the cache, also with precompiled headers"
+      shared_cache_test.sh ${CMAKE_CXX_COMPILER})
+  endif()
   if(SIGNET_GIT)
     signet_add_script("tidy: lint checks all new and changed files, and remembers only those that passed"
       lint_test.sh SLOW REAL_TIME)
