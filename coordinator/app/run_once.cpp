@@ -51,7 +51,7 @@ class SingleRun final : public RunSource {
   Status offer(std::uint64_t /*number*/) override {
     over_ = true;
     if (!service_.models().boards_fetch(steady_now())) return {};
-    auto saved = read_saved_run(state_path(run_.config, run_.job));
+    auto saved = read_saved_run(state_path(run_.config, run_.job), LockedBy::Reader);
     if (saved && !saved->status.judged.good) return {};
     auto model = saved ? offer_of(*saved) : saved.error();
     if (!model) {

@@ -14,7 +14,7 @@ namespace signet {
 
 namespace {
 
-constexpr Duration kLookForDeletedEvery = std::chrono::seconds(2);
+constexpr Duration kLookAtFoldersEvery = std::chrono::seconds(2);
 
 std::string refusal(const std::string& why) {
   return order_failed({ErrorKind::Denied, why});
@@ -124,8 +124,9 @@ void Server::show_unreadable(const Error& error) {
 bool Server::idle() {
   reserved_.reset();
   if (steady_now() < next_look_) return true;
-  next_look_ = steady_now() + kLookForDeletedEvery;
+  next_look_ = steady_now() + kLookAtFoldersEvery;
   runs_.forget_deleted_runs();
+  runs_.read_unlocked_runs();
   return true;
 }
 

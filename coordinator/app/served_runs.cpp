@@ -15,6 +15,8 @@ ServedRuns::ServedRuns(Service& service, EventLoop& loop, const RunFolders& fold
     : service_(service), loop_(loop), folders_(folders), runs_(std::move(runs)) {
   restore_histories(runs_, folders_, service_.models());
   note_deletions();
+  for (const RunResult& run : runs_)
+    if (run.state == RunStatus::Unreadable) locked_.insert(folders_.number_of(run));
   service_.set_runs(runs_);
   service_.models().watch_standings([this] {
     if (copy_standings()) service_.set_runs(runs_);
@@ -68,6 +70,7 @@ void ServedRuns::show_saved(std::uint64_t number, bool has_problem) {
   };
   if (!saved) {
     log_warning("run {} cannot be read: {}", number, saved.error().message);
+    locked_.insert(number);
     saved = SavedRun{};
     saved->status.id = saved->result.id = std::to_string(number);
     set_state(RunStatus::Unreadable, "its files cannot be read");
@@ -119,6 +122,20 @@ void ServedRuns::forget_deleted_runs() {
   note_deletions();
   service_.set_runs(runs_);
   if (loop_.view().last_run() && is_gone(loop_.view().last_run()->result)) show_last_run();
+}
+
+void ServedRuns::read_unlocked_runs() {
+  for (const std::uint64_t number : std::exchange(locked_, {})) {
+    const RunResult* listed = find(number);
+    const std::string state = folders_.state_file(number);
+    if (listed == nullptr || listed->state != RunStatus::Unreadable || state.empty()) continue;
+    if (auto saved = read_saved_run(state)) {
+      list(std::move(saved->result));
+      show_last_run();
+    } else if (saved.error().kind == ErrorKind::Unavailable) {
+      locked_.insert(number);
+    }
+  }
 }
 
 void ServedRuns::delete_old_runs() {

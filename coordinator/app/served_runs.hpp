@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <vector>
 
 #include "coordinator/app/event_loop.hpp"
@@ -28,6 +29,8 @@ class ServedRuns {
   void refresh(std::uint64_t number);
   void show_last_run();
   void forget_deleted_runs();
+  /// Lists the runs that were unreadable only because another program had locked them.
+  void read_unlocked_runs();
   /// Applies keep_runs.
   void delete_old_runs();
   /// Keeps the page from reading the run's state file, and thus from locking it.
@@ -42,6 +45,7 @@ class ServedRuns {
   EventLoop& loop_;
   const RunFolders& folders_;
   std::vector<RunResult> runs_;
+  std::set<std::uint64_t> locked_;  // the unreadable runs that may be intact
 };
 
 }  // namespace signet

@@ -209,7 +209,8 @@ std::string RunFolders::state_file(std::uint64_t number) const {
 }
 
 Result<SavedRun> RunFolders::read(std::uint64_t number) const {
-  if (const std::string state = state_file(number); !state.empty()) return read_saved_run(state);
+  if (const std::string state = state_file(number); !state.empty())
+    return read_saved_run(state, LockedBy::Reader);
   const auto asked = request(number);
   if (!asked) return asked.error();
   const auto job =

@@ -74,8 +74,9 @@ Result<std::shared_ptr<Store>> open_unless_running(const std::string& state_file
   return saved_run_detail::open_file_or_copy(state_file, {.lock_wait = kForAnotherReader});
 }
 
-Result<SavedRun> read_saved_run(const std::string& state_file) {
-  auto store = open_unless_running(state_file);
+Result<SavedRun> read_saved_run(const std::string& state_file, LockedBy holder) {
+  auto store =
+      holder == LockedBy::Reader ? open_saved_run(state_file) : open_unless_running(state_file);
   if (!store && store.error().kind == ErrorKind::Unavailable)
     return error_in(
         {state_file}, ErrorKind::Unavailable, "is in use by a coordinator that does not answer",
@@ -115,7 +116,7 @@ Result<SavedRun> read_saved_run(const std::string& state_file) {
 
 Status save_traffic(const std::string& state_file, const BoardTraffic& traffic) {
   if (!exists(state_file)) return {};  // Opening would create the file of a deleted run.
-  const auto store = open_unless_running(state_file);
+  const auto store = open_saved_run(state_file);
   auto results = store ? saved_results(**store) : store.error();
   if (!results) return results.error();
   results->status.traffic = traffic;
@@ -145,7 +146,7 @@ Result<std::vector<RunResult>> list_runs(const std::string& folder, WhichRuns wh
   for (const std::string& name : *names) {
     const std::string path = folder + "/" + name, id = id_of_run(path);
     if (id == except || (which == WhichRuns::SetAside && !is_dated_name(name))) continue;
-    add(id, read_saved_run(path));
+    add(id, read_saved_run(path, is_dated_name(name) ? LockedBy::Reader : LockedBy::Coordinator));
     if (runs.back().time == 0) runs.back().time = last_change(path);
   }
   std::ranges::stable_sort(runs, {}, &RunResult::time);

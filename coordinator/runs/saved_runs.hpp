@@ -32,11 +32,15 @@ struct SavedRun {
   Coverage last = {}, best = {};            ///< of its last and its best model
 };
 
-/// Fails with Unavailable if a coordinator uses the file, Missing if it contains no run, or like
-/// open_saved_run().
-Result<SavedRun> read_saved_run(const std::string& state_file);
+/// Who may have locked a state file. A reader soon lets go of it, so that waiting is worthwhile.
+enum class LockedBy { Coordinator, Reader };
 
-/// Replaces the traffic in a run's saved results. Fails like open_unless_running() and the store.
+/// Fails with Unavailable if the file stays locked, Missing if it contains no run, or like
+/// open_saved_run().
+Result<SavedRun> read_saved_run(const std::string& state_file,
+                                LockedBy holder = LockedBy::Coordinator);
+
+/// Replaces the traffic in a run's saved results. Fails like open_saved_run() and the store.
 Status save_traffic(const std::string& state_file, const BoardTraffic& traffic);
 
 /// Time of the last change of a file, in seconds since 1970; 0 if there is none.

@@ -3,14 +3,18 @@
 
     tests/lifecycle/serve_test.py build/dev"""
 
+import glob
 import json
 import os
 import re
 import shutil
 import signal
+import sqlite3
 import sys
 import tempfile
+import time
 import unittest
+from contextlib import closing
 from dataclasses import replace
 
 from fleet import Fleet, write_text
@@ -150,6 +154,25 @@ class Serve(unittest.TestCase):
         shutil.rmtree(os.path.join(runs, "2"))
         self.served.restart(signal.SIGKILL)
         self.assertEqual(train(), "3")
+
+    def test_a_run_that_another_program_reads_during_the_start_is_listed_as_before(self) -> None:
+        self.served.start(JOB, "--rounds", "3")
+        self.served.await_idle("done")
+        self.await_decisions()
+        before = self.served.ask("runs")["runs"][0]
+        self.fleet.end_coordinator(signal.SIGTERM)
+        [state_file] = glob.glob(os.path.join(self.fleet.home, "runs", "1", "*.signet"))
+        with closing(sqlite3.connect(state_file, isolation_level=None)) as reader:
+            reader.execute("BEGIN EXCLUSIVE")  # `signet status` has such a lock while it reads the run.
+            began = time.monotonic()
+            self.served.begin()
+            self.assertEqual(self.served.ask("runs")["runs"][0]["state"], "unreadable")
+            self.assertGreater(time.monotonic() - began, 2, "the coordinator has not waited for the reader")
+        wait_for("the run to be read", lambda: self.served.ask("runs")["runs"][0]["state"] == "done", 0.1)
+        after = self.served.ask("runs")["runs"][0]
+        self.assertEqual([after[key] for key in ("job", "run", "standing")],
+                         [before[key] for key in ("job", "run", "standing")])
+        self.assertEqual(self.served.ask("status")["run"], before["run"])
 
     def test_models_are_named_in_the_new_folder_after_a_copy_or_a_move(self) -> None:
         self.served.start(JOB, "--rounds", "6")
