@@ -1,6 +1,6 @@
 signet_add_tests(golden
   SOURCES golden_test.cpp model_test.cpp v2_test.cpp v3_test.cpp v4_test.cpp v5_test.cpp v6_test.cpp v7_test.cpp v8_test.cpp
-          v9_test.cpp v10_test.cpp v11_test.cpp v12_test.cpp v13_test.cpp
+          v9_test.cpp v10_test.cpp v11_test.cpp v12_test.cpp v13_test.cpp v14_test.cpp
   LINK signet::agent_model signet::control signet::job signet::json signet::onnx signet::platform signet::predict signet::privacy
        signet::store signet::wire)
 
@@ -25,6 +25,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   signet_add_golden_script(v11_runs_test.py "the alarm, the first rows and the unequal run of version 11 go on" SLOW)
   signet_add_golden_script(v12_runs_test.py "the fleet and the killed runs of version 12 go on" SLOW)
   signet_add_golden_script(v13_runs_test.py "the declined, withheld and rolled-back runs of version 13 go on" SLOW)
+  signet_add_golden_script(v14_runs_test.py "the alarms and marks of version 14 stay, and its boards go on" SLOW)
 endif()
 
 add_executable(write_golden EXCLUDE_FROM_ALL write_golden.cpp)

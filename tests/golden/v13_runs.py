@@ -5,9 +5,12 @@ Each board has a log of its own for each job, BOARD/JOB.csv.
 from __future__ import annotations
 
 import random
+import shutil
+from pathlib import Path
 from typing import Any
 
 from scene import BOARDS, Scene
+from v3_runs import TABLES
 from v4_fleet import models_of, wait_for_report
 
 JOBS = ("heat", "odd", "spoiled", "states", "unseen")
@@ -46,3 +49,16 @@ def runs_in_use(scene: Scene, job: str) -> list[str]:
 
 def model_on(scene: Scene, board: str, job: str) -> Any:
     return models_of(scene.ask("models")[0], board)[job]
+
+
+def serve_with_samples(scene: Scene, samples: Path) -> None:
+    """Starts both programs with the sample configurations of a release, and waits until the board is connected."""
+    sample = (samples / "coordinator.toml").read_text()
+    (scene.folder / "coordinator.toml").write_text(sample.replace("http://127.0.0.1:7380", ""))
+    scene.serve()
+    (scene.folder / "attic").mkdir()
+    shutil.copy(samples / "agent.toml", scene.folder / "attic")
+    scene.start("attic", scene.programs.agent, "serve", "--config", "attic/agent.toml", "--name", "attic",
+                "--coordinator", scene.address, "--data", str(TABLES / "attic.csv"),
+                STATE_DIRECTORY=str(scene.folder / "attic"))
+    scene.wait_for(lambda: [one["state"] for one in scene.ask("agents")[0]["agents"]] == ["idle"], "the board")

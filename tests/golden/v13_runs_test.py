@@ -2,15 +2,14 @@
 from __future__ import annotations
 
 import json
-import shutil
 import sys
 import unittest
 from pathlib import Path
 
 from golden_case import GoldenTest, answers_of
 from scene import BOARDS, Programs, Scene
-from v13_runs import model_on, runs_in_use, write_heating, write_sound_logs
-from v3_runs import TABLES, saved_runs
+from v13_runs import model_on, runs_in_use, serve_with_samples, write_heating, write_sound_logs
+from v3_runs import saved_runs
 from v4_fleet import copy_fleet, serve_with_keys
 from v5_runs import retrain, serve_boards
 
@@ -74,15 +73,7 @@ class Fleet(GoldenTest):
 class Samples(GoldenTest):
     def test_the_sample_configurations_start_both_programs(self) -> None:
         with Scene(PROGRAMS) as scene:
-            sample = (GOLDEN / "samples/coordinator.toml").read_text()
-            (scene.folder / "coordinator.toml").write_text(sample.replace("http://127.0.0.1:7380", ""))
-            scene.serve()
-            (scene.folder / "attic").mkdir()
-            shutil.copy(GOLDEN / "samples/agent.toml", scene.folder / "attic")
-            scene.start("attic", PROGRAMS.agent, "serve", "--config", "attic/agent.toml", "--name", "attic",
-                        "--coordinator", scene.address, "--data", str(TABLES / "attic.csv"),
-                        STATE_DIRECTORY=str(scene.folder / "attic"))
-            scene.wait_for(lambda: [one["state"] for one in scene.ask("agents")[0]["agents"]] == ["idle"], "the board")
+            serve_with_samples(scene, GOLDEN / "samples")
 
 
 if __name__ == "__main__":

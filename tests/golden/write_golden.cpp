@@ -6,7 +6,7 @@
 #include "core/platform/files/files.hpp"
 #include "core/wire/codec.hpp"
 #include "tests/golden/packed.hpp"
-#include "tests/golden/v13.hpp"
+#include "tests/golden/v14.hpp"
 
 namespace signet::test {
 
@@ -17,10 +17,10 @@ Status write_all(const std::string& folder) {
   const auto write = [&](const std::string& name, const std::vector<Bytes>& frames) {
     if (written) written = write_file_atomically(folder + "/" + name + ".frames", packed(frames));
   };
-  for (const auto& [name, message] : v13::messages()) write(name, encode(message));
-  write("enrol-request", {encode(v13::enrol_request())});
-  write("enrol-answer", {encode(v13::enrol_answer())});
-  for (const auto& [name, message] : v13::model_messages())
+  for (const auto& [name, message] : v14::messages()) write(name, encode(message));
+  write("enrol-request", {encode(v14::enrol_request())});
+  write("enrol-answer", {encode(v14::enrol_answer())});
+  for (const auto& [name, message] : v14::model_messages())
     write(name, {encode_model_message(message)});
   return written;
 }

@@ -8,13 +8,14 @@ import subprocess
 import sys
 from pathlib import Path
 
-from scene import BOARDS, Programs, Scene
-from v13_runs import JOBS, model_on, runs_in_use, write_heating, write_sound_logs
+from scene import BOARDS, Programs, Scene, wait_for
+from v14_runs import CLOGS, FIRST_CLOG, add_later_rows, alarms_of, marks_of, times_of, write_first_rows
 from v3_runs import saved_runs
-from v4_fleet import serve_with_keys, stop
+from v4_fleet import serve_with_keys, stop, wait_for_report
 from v5_models import Kind
 from v5_runs import retrain, serve_boards
 
+JOBS = {"pumps": "--faults", "odd": "--anomalies"}
 PLACE = Path("/tmp/signet-golden")  # State files contain the paths of their models.
 
 
@@ -37,9 +38,7 @@ def small_job(scene: Scene, name: str, kind: Kind, agents: int = 1) -> str:
 
 
 def enrol(scene: Scene, board: str) -> None:
-    paths = "".join(f'{job} = "{job}.csv"\n' for job in JOBS)
-    (scene.folder / board / "agent.toml").write_text(
-        f'[guest]\ntoo_hot_c = 150\n\n[data]\npath = "heat.csv"\n\n[data.paths]\n{paths}')
+    (scene.folder / board / "agent.toml").write_text('[guest]\ntoo_hot_c = 150\n\n[data]\npath = "log.csv"\n')
     token = scene.ask("token", "--name", board, "--address", scene.address)[0]["token"]
     subprocess.run([scene.programs.agent, "join", token, "--config", "agent.toml", "--no-start"],
                    cwd=scene.folder / board, env=scene.environment, check=True, capture_output=True)
@@ -53,48 +52,43 @@ def write_samples(programs: Programs, folder: Path) -> None:
         (folder / name).write_bytes(subprocess.run(command, check=True, capture_output=True).stdout)
 
 
-def write_jobs(scene: Scene) -> None:
-    for name in JOBS:
-        kind = Kind(f"attic/{name}.csv", "--label state" if name == "states" else "--target power")
-        job = "round.wait_s = 5\nround.deadline_min_s = 30\n" + small_job(scene, name, kind, len(BOARDS))
-        unwanted = {"heat": "adapt", "unseen": "adapt|holdout", "states": "retrain_share"}.get(name, "nothing")
-        job = re.sub(rf"(?m)^(\w+\.)?({unwanted}) .*\n", "", job)
-        (scene.folder / f"{name}.toml").write_text(('round.retrain_share = "all"\n' if name == "states" else "") + job)
+def mark(scene: Scene, board: str, *words: str) -> None:
+    scene.signet("label", board, *words)
+    wait_for(lambda: all(one["state"] != "waiting" for one in marks_of(scene)[board]), f"the answer of {board}")
 
 
-def decline_a_run(scene: Scene) -> None:
-    """The shortest run that is offered is so poor that only garage takes it."""
-    for rounds in (6, 8, 11, 15, 20, 27):
-        scene.run("start", "heat.toml", "--wait", "--rounds", str(rounds))
-        last = scene.ask("runs")[0]["runs"][-1]
-        if last["is_declined"]:
-            break
-    assert runs_in_use(scene, "heat") == ["1", "1", last["id"]]
+def raise_alarms(scene: Scene) -> None:
+    """Each board has a clog, which the services of both jobs find."""
+    services = {f"{board}-{job}": scene.start(f"{board}-{job}", scene.programs.agent, "predict",
+                                              f"{board}/model.{job}.safetensors", "--config", f"{board}/agent.toml")
+                for board in BOARDS for job in JOBS}
+    wait_for(lambda: all("waiting for new samples" in scene.log(name) for name in services), "the services")
+    add_later_rows(scene)
+    wait_for(lambda: all({one["job"] for one in alarms} == set(JOBS) for alarms in alarms_of(scene).values()),
+             "the alarms")
+    stop(*services.values())
 
 
 def make_history(scene: Scene) -> None:
-    """The runs that README.md lists."""
-    write_jobs(scene)
+    """The runs, alarms and marks that README.md lists."""
     agents = serve_boards(scene, *BOARDS)
-    for job in (*JOBS, "heat"):
-        assert retrain(scene, f"{job}.toml") == 0
-    scene.signet("deploy", "1", "--force")
-    assert runs_in_use(scene, "heat") == ["1"] * 3
-    write_heating(scene, "garage", "odd", unit=1000)
-    assert retrain(scene, "odd.toml") == 12
-    assert model_on(scene, "garage", "odd")["state"] == "held_back"
-    write_heating(scene, "attic", "spoiled", spoiled=500)
-    retrain(scene, "spoiled.toml")
-    assert model_on(scene, "attic", "spoiled")["check"] == "worse_night"
+    mark(scene, "attic", *times_of(FIRST_CLOG), "clog")
+    for name, kind in JOBS.items():
+        job = small_job(scene, name, Kind("attic/log.csv", kind), len(BOARDS))
+        (scene.folder / f"{name}.toml").write_text("round.deadline_min_s = 30\n" + job)
+        assert retrain(scene, f"{name}.toml") == 0
     for board in BOARDS:
-        write_heating(scene, board, "unseen", spoiled=500)
-    assert retrain(scene, "unseen.toml") == 12
-    stop(agents[1])
-    assert retrain(scene, "states.toml") == 12
-    agents[1] = scene.start("cellar", scene.programs.agent, "serve", "--config", "cellar/agent.toml",
-                            "--coordinator", scene.address, STATE_DIRECTORY=str(scene.folder / "cellar"))
-    decline_a_run(scene)
+        wait_for_report(scene, board)
+    raise_alarms(scene)
+    mark(scene, "attic", *times_of(CLOGS["attic"]), "clog")
+    mark(scene, "attic", *times_of(range(410, 440)), "leak")
+    mark(scene, "attic", *times_of(range(10, 20)), "normal")
+    mark(scene, "attic", times_of(range(10, 20))[0], "--withdraw")
+    assert retrain(scene, "pumps.toml") == 0
+    for board in BOARDS:
+        wait_for_report(scene, board)
     stop(*agents)
+    scene.signet("label", "cellar", *times_of(CLOGS["cellar"]), "")
 
 
 def write_fleet(programs: Programs, folder: Path) -> None:
@@ -102,12 +96,13 @@ def write_fleet(programs: Programs, folder: Path) -> None:
         coordinator = serve_with_keys(scene)
         for board in BOARDS:
             (scene.folder / board).mkdir()
-        write_sound_logs(scene)
+        write_first_rows(scene)
         for board in BOARDS:
             enrol(scene, board)
         make_history(scene)
         stop(coordinator)
-        shutil.copytree(scene.folder / "runs", folder / "serve/runs")
+        for name in ("runs", "signet.alarms"):
+            shutil.copytree(scene.folder / name, folder / "serve" / name)
         for name in ("signet.deployments", "signet.fleet", "signet.fleet.key"):
             shutil.copy(scene.folder / name, folder / "serve")
         for board in BOARDS:
@@ -118,7 +113,8 @@ def write_fleet(programs: Programs, folder: Path) -> None:
         status = scene.ask("status")[0]
         write_json(folder / "serve/answers.json",
                    {"runs": runs, "status": {key: status[key] for key in ("jobs", "retired_jobs")},
-                    "models": scene.ask("models")[0], "agents": scene.ask("agents")[0]})
+                    "models": scene.ask("models")[0], "agents": scene.ask("agents")[0],
+                    "alarms": alarms_of(scene), "marks": marks_of(scene)})
 
 
 def main() -> None:
