@@ -51,33 +51,55 @@ std::string rows_of_alarms(std::span<const BoardAlarmsAnswer> boards, bool is_on
 }
 
 std::string commands_text(const std::string& board, const AlarmAnswer& alarm, const Asked& asked) {
-  const std::string confirm =
-      alarm.fault.empty() ? "mark the anomaly of " + alarm.from + " on " + board +
-                                " as a fault (its name replaces `fault`)"
-                          : "confirm the " + alarm.fault + " of " + alarm.from + " on " + board;
-  return fmt::format("\nto {}, or to dismiss it:\n  {}\n  {}\n", confirm,
-                     as_typed(alarm.confirm, asked), as_typed(alarm.dismiss, asked));
+  const std::string which = alarm.from + " on " + board;
+  const auto line = [&asked](const std::string& command) {
+    return "  " + as_typed(command, asked) + "\n";
+  };
+  std::string text = "\n";
+  if (!alarm.refusal.empty())
+    text += "the last mark for the alarm of " + which + " was refused: " + alarm.refusal + "\n";
+  if (alarm.answered) return alarm.refusal.empty() ? "" : text;
+  if (alarm.dismiss.empty())
+    return text + "to answer the alarm of " + which + ", from which no job can learn:\n" +
+           line(alarm.leave_out);
+  if (alarm.summary)
+    return text + "to leave out the many alarms of " + which + ", or to dismiss them all:\n" +
+           line(alarm.leave_out) + line(alarm.dismiss);
+  if (!alarm.fault.empty()) {
+    text += "to confirm the " + alarm.fault + " of " + which;
+  } else if (alarm.confirms_as == kFaultPlaceholder) {
+    text += "to mark the anomaly of " + which + " as a fault (its name replaces `fault`)";
+  } else {
+    text += "to confirm the anomaly of " + which + " as " + alarm.confirms_as;
+  }
+  return text + ", or to dismiss it:\n" + line(alarm.confirm) + line(alarm.dismiss);
 }
 
 std::string commands_of(std::span<const BoardAlarmsAnswer> boards, bool is_one_board,
                         const Asked& asked) {
-  std::string text;
+  std::string text, for_all;
   std::size_t shown = 0;
-  for (const BoardAlarmsAnswer& board : boards)
+  for (const BoardAlarmsAnswer& board : boards) {
+    if (!is_one_board && shown == kBoardsWithCommandsMax) break;
+    shown += board.unanswered > 0 ? 1 : 0;
     for (const AlarmAnswer& alarm : board.alarms) {
-      if (alarm.confirm.empty()) continue;
-      if (!is_one_board && shown == kBoardsWithCommandsMax) return text;
-      text += commands_text(board.name, alarm, asked);
-      ++shown;
-      if (!is_one_board) break;
+      if (is_one_board || !alarm.answered) text += commands_text(board.name, alarm, asked);
+      if (!is_one_board && !alarm.answered) break;
     }
-  return text;
+    for (const std::string& command : board.leave_out)
+      for_all += "  " + as_typed(command, asked) + "\n";
+  }
+  if (for_all.empty()) return text;
+  return text +
+         "\nto answer all of a board's alarms without judging them, and leave those days out of "
+         "the training:\n" +
+         for_all;
 }
 
 std::string silence_lines(std::span<const BoardAlarmsAnswer> boards) {
   std::map<std::string, std::vector<const BoardAlarmsAnswer*>> by_reason;
   for (const BoardAlarmsAnswer& board : boards)
-    for (const AlarmSilence& silence : board.silences) by_reason[silence.reason].push_back(&board);
+    for (const AlarmSilence& silence : board.silences) by_reason[silence.text()].push_back(&board);
   std::string text;
   for (const auto& [reason, silent] : by_reason) {
     std::vector<std::string> names;
@@ -88,7 +110,7 @@ std::string silence_lines(std::span<const BoardAlarmsAnswer> boards) {
     constexpr std::size_t kNamesMax = 30;
     text += "  " + list_text(names, kNamesMax) + ": " + reason + "\n";
   }
-  return text.empty() ? "" : "\nthese boards do not report their alarms:\n" + text;
+  return text.empty() ? "" : "\nalarms of these boards may be missing:\n" + text;
 }
 
 }  // namespace alarm_tables_detail
@@ -106,10 +128,11 @@ std::string alarms_table(std::span<const BoardAlarmsAnswer> boards, const Alarms
   using namespace alarm_tables_detail;
   if (boards.empty()) return "no boards yet\n";
   const bool is_one_board = !question.board.empty();
-  std::uint64_t total = 0, unanswered = 0, listed = 0;
+  std::uint64_t total = 0, unanswered = 0, listed = 0, older = 0;
   for (const BoardAlarmsAnswer& board : boards) {
     total += board.total;
     unanswered += board.unanswered;
+    older += board.older;
     listed += board.alarms.size();
   }
   const std::string span =
@@ -117,8 +140,9 @@ std::string alarms_table(std::span<const BoardAlarmsAnswer> boards, const Alarms
   if (total == 0)
     return "no alarms were reported in the last " + span + "\n" + silence_lines(boards);
   std::string text =
-      fmt::format("{} in the last {}, {} unanswered\n{}", counted(total, "alarm"), span,
-                  with_commas(unanswered), rows_of_alarms(boards, is_one_board));
+      fmt::format("{} in the last {}{}, {} unanswered\n{}", counted(total - older, "alarm"), span,
+                  older == 0 ? "" : " and " + counted(older, "older one"), with_commas(unanswered),
+                  rows_of_alarms(boards, is_one_board));
   text += commands_of(boards, is_one_board, asked);
   if (!is_one_board && (unanswered > 1 || listed < total))
     text += fmt::format(
@@ -128,13 +152,19 @@ std::string alarms_table(std::span<const BoardAlarmsAnswer> boards, const Alarms
 }
 
 std::string marks_table(const std::string& board, const MarksAnswer& answer, const Asked& asked) {
-  const std::string further =
-      answer.incomplete ? "the board may have further marks, of which this coordinator has no "
-                          "record; a mark with the same start still corrects or withdraws one\n"
-                        : "";
+  std::string further;
+  if (answer.incomplete)
+    further +=
+        "this list may be wrong until the board has sent its marks back, as after a restored "
+        "backup; a mark with the same start still corrects or withdraws one\n";
+  if (!answer.damaged_file.empty())
+    further +=
+        "the file of these marks was damaged, so those that were waiting are lost; make them "
+        "again, and then delete " +
+        answer.damaged_file + "\n";
   if (answer.marks.empty())
-    return fmt::format("no marks were made here for {}; `{}` gives the commands for its alarms\n{}",
-                       board, as_typed("signet alarms " + board, asked), further);
+    return fmt::format("no marks are listed for {}; `{}` gives the commands for its alarms\n{}",
+                       board, as_typed("signet alarms " + name_word(board), asked), further);
   const auto any_has = [&answer](std::string MarkAnswer::* text) {
     return std::ranges::any_of(answer.marks,
                                [text](const MarkAnswer& mark) { return !(mark.*text).empty(); });

@@ -9,6 +9,7 @@
 #include "cli/runs_tables.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "coordinator/control/alarm_words.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/base/short_number.hpp"
 #include "core/base/text.hpp"
 #include "core/data/names.hpp"
@@ -18,9 +19,9 @@ namespace board_models_detail {
 
 std::string result_text(const ModelAnswer& model, const TextLayout& layout) {
   const ModelScore& score = model.score;
-  // A board that reports its alarms holds out no marked rows.
   if (model.is_of_faults && !layout.is_full())
-    return score_text(score, {}, model.alarms ? ScoreStyle::FalseAlarms : ScoreStyle::Mistakes);
+    return score_text(score, {},
+                      model.has_alarm_report() ? ScoreStyle::FalseAlarms : ScoreStyle::Mistakes);
   if (score.balanced_accuracy)
     return fmt::format("{:.1f} % balanced", 100 * *score.balanced_accuracy);
   if (score.accuracy) return fmt::format("{:.1f} %", 100 * *score.accuracy);
@@ -66,11 +67,12 @@ std::string left_out_line(const BoardModelsAnswer& board, const ModelAnswer& mod
 std::string alarm_lines(const BoardModelsAnswer& board, const ModelAnswer& model) {
   if (!model.alarms) return "";
   std::string text;
-  for (const ClassAlarms& one : model.alarms->classes)
-    text += fmt::format("{}: unanswered alarms: {}\n", model.job, alarms_text(board.name, one));
+  for (const AlarmCount& one : model.alarms->classes)
+    text += fmt::format("{}: unanswered alarms: {}\n", model.job,
+                        alarms_text(board.name, one.name, one.count));
   if (!text.empty())
-    text += fmt::format("{}: to confirm or dismiss them, run `signet alarms`, or `{}` on {}\n",
-                        model.job, kListAlarms, quoted_text(board.name));
+    text += fmt::format("{}: to confirm or dismiss them, run `signet alarms {}`\n", model.job,
+                        name_word(board.name));
   return text;
 }
 
@@ -89,10 +91,8 @@ std::string report_lines(std::span<const BoardModelsAnswer> boards) {
     if (const std::string shares = left_out_text(boards, job); !shares.empty())
       text += fmt::format("{}: rows near alarms are left out: {}\n", job, shares);
     if (!names.empty())
-      text += fmt::format(
-          "{}: alarms are not reported by {}; a board with a privacy budget "
-          "sends no report\n",
-          job, names_text(names));
+      text += fmt::format("{}: alarms are not reported by {}; `signet alarms` says why\n", job,
+                          names_text(names));
   }
   return text;
 }

@@ -4,6 +4,7 @@
 
 #include "coordinator/runs/alarm_folder.hpp"
 #include "coordinator/runs/run_offer.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 
@@ -17,7 +18,7 @@ Result<std::vector<AlarmSource>> saved_alarm_sources(const Asked& asked,
   const Deployments deployments(*std::move(record));
   std::vector<AlarmSource> sources;
   for (const auto& [name, board] : deployments.record().boards)
-    sources.push_back(alarm_source(deployments, *desk, name));
+    sources.push_back(alarm_source(deployments, *desk, name, wall_clock().utc_ms / 1000));
   if (sources.empty()) return no_coordinator;
   log_warning("no coordinator is running; showing what the boards last reported");
   return sources;

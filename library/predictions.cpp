@@ -21,7 +21,8 @@ AnswerOptions answer_options(const ModelCard& card, const PredictionOptions& opt
       throw SignetError("the coverage must be from 0.5 to 0.99");
     throw_unless(check_coverage(card, *coverage, "the model"));
   }
-  const double share = options.false_alarms.value_or(Alarms::kFalseAlarms);
+  const double share =
+      options.false_alarms.value_or(card.false_alarms.value_or(Alarms::kFalseAlarms));
   if (!(share > 0 && share < 1)) throw SignetError("false_alarms must be above 0 and below 1");
   if (!card.normal_errors.empty())
     return {{}, threshold_for(card.normal_errors, share), options.fixed_threshold};

@@ -99,7 +99,7 @@ Keys make_keys() {
        "here or give --data. A relative path starts at the folder of this configuration file.",
        "\"/var/lib/signet-agent/data\""},
       config::path_rule(), [](auto& c) -> auto& { return c.data_path; });
-  add_job_paths_key(keys);
+  add_job_paths_keys(keys);
   keys.text({"data.shard", "Shard of the data to use, if several boards have the same data set.",
              "\"0/4\""},
             shard_rule(), [](auto& c) -> auto& { return c.shard; });

@@ -77,6 +77,8 @@ struct AgentConfig {
   std::string encoding = {};                          ///< of this board's logs; "": as the job says
   /// Not a key: the tables of the coordinator's marks, as in DataFiles; see mark_tables().
   std::map<std::string, std::string> further_periods = {};
+  /// By the job's name: where its watcher finds new samples, if not among its training data.
+  std::map<std::string, std::string> watched_paths = {};
 
   /// `files` with the column names, the encoding and the further periods of this board's logs.
   DataFiles own_files(DataFiles files) const {
@@ -90,6 +92,10 @@ struct AgentConfig {
   const std::string& data_path_of(const std::string& job) const {
     const auto own = job_paths.find(job);
     return own == job_paths.end() ? data_path : own->second;
+  }
+  const std::string& watched_path_of(const std::string& job) const {
+    const auto own = watched_paths.find(job);
+    return own == watched_paths.end() ? data_path_of(job) : own->second;
   }
   bool has_data() const { return !data_path.empty() || !job_paths.empty(); }
   bool operator==(const AgentConfig&) const = default;

@@ -15,7 +15,7 @@ void add_guest_keys(config::KeyTable<AgentConfig>& keys);
 void add_model_keys(config::KeyTable<AgentConfig>& keys);
 void add_keep_keys(config::KeyTable<AgentConfig>& keys);
 void add_budget_keys(config::KeyTable<AgentConfig>& keys);
-void add_job_paths_key(config::KeyTable<AgentConfig>& keys);
+void add_job_paths_keys(config::KeyTable<AgentConfig>& keys);
 void add_rename_key(config::KeyTable<AgentConfig>& keys);
 
 /// Fails with Mismatch if a setting would break the guarantee of privacy.epsilon_max.

@@ -8,7 +8,8 @@ AgentConfig with_paths_of(AgentConfig config, const std::string& file, const Pat
   const std::string folder = file.substr(0, file.rfind('/') + 1);  // "" for the working folder
   std::vector<std::string*> paths{&config.data_path, &config.key_file, &config.model.file,
                                   &config.trainer_socket, &config.privacy.ledger};
-  for (auto& [job, path] : config.job_paths) paths.push_back(&path);
+  for (auto* of_jobs : {&config.job_paths, &config.watched_paths})
+    for (auto& [job, path] : *of_jobs) paths.push_back(&path);
   for (std::string* path : paths) {
     if (path->empty() || path->front() == '/') continue;
     const std::string beside = folder + *path;

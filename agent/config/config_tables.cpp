@@ -54,15 +54,27 @@ void read_renamed(AgentConfig& config, const Value& value, const Place& place) {
   config.renamed = read_texts(value, rule, kRenamedExample, R"({ "sensor.co2" = "co2" })", place);
 }
 
-void read_job_paths(AgentConfig& config, const Value& value, const Place& place) {
+Texts read_job_paths(const Value& value, const Place& place) {
   const config::TextRule rule{"a path of 1 to 4000 bytes", [](std::string_view text) {
                                 return !text.empty() && config::path_rule().accepts(text);
                               }};
-  config.job_paths = read_texts(value, rule, kPathsExample, R"({ "room.v2" = "logs" })", place);
-  for (const auto& [job, path] : config.job_paths)
+  Texts paths = read_texts(value, rule, kPathsExample, R"({ "room.v2" = "logs" })", place);
+  for (const auto& [job, path] : paths)
     if (!is_name(job))
       place.refuse(quoted_text(job) +
                    " is not a valid job name; use 1 to 64 characters from A-Z a-z 0-9 . _ -");
+  return paths;
+}
+
+void add_paths_key(config::KeyTable<AgentConfig>& keys, config::KeyInfo info,
+                   Texts AgentConfig::* paths) {
+  info.type = "table";
+  info.allowed = "paths of 1 to 4000 bytes";
+  keys.custom({std::move(info),
+               [paths](AgentConfig& c, const Value& value, const Place& place) {
+                 c.*paths = read_job_paths(value, place);
+               },
+               [paths](const AgentConfig& c) { return table_text(c.*paths); }});
 }
 
 }  // namespace agent_table_keys
@@ -77,15 +89,20 @@ void add_rename_key(config::KeyTable<AgentConfig>& keys) {
   keys.custom({info, read_renamed, [](const AgentConfig& c) { return table_text(c.renamed); }});
 }
 
-void add_job_paths_key(config::KeyTable<AgentConfig>& keys) {
+void add_job_paths_keys(config::KeyTable<AgentConfig>& keys) {
   using namespace agent_table_keys;
-  config::KeyInfo info{
-      "data.paths",
-      "Maps job names to the paths of their training data. Jobs not listed here use data.path.",
-      kPathsExample};
-  info.type = "table";
-  info.allowed = "paths of 1 to 4000 bytes";
-  keys.custom({info, read_job_paths, [](const AgentConfig& c) { return table_text(c.job_paths); }});
+  add_paths_key(
+      keys,
+      {"data.paths",
+       "Maps job names to the paths of their training data. Jobs not listed here use data.path.",
+       kPathsExample},
+      &AgentConfig::job_paths);
+  add_paths_key(keys,
+                {"data.watch",
+                 "Maps job names to the paths that the agent watches for alarms, such as the "
+                 "folder of a camera. For jobs not listed here, it watches the training data.",
+                 R"({ door = "/srv/camera" })"},
+                &AgentConfig::watched_paths);
 }
 
 }  // namespace signet

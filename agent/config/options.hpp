@@ -23,6 +23,8 @@ struct AgentOptions {
   std::string board_root = {};            ///< see AgentConfig
   std::string trainer_command = {};       ///< program to start, which computes the gradients
   bool serve = false;                     ///< stay after a run, and take part in the next one
+  /// Starts this program again, also after an upgrade has replaced its file.
+  std::string program = "/proc/self/exe";
 
   bool operator==(const AgentOptions&) const = default;
 };

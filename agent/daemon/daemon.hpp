@@ -57,6 +57,8 @@ class AgentDaemon {
     after_run_ = std::move(after_run);
     identity_.stays = true;
   }
+  /// See Watchers::start_with().
+  void watch_logs_with(std::string program) { offers_.watch_logs_with(std::move(program)); }
   /// Sets a question that is asked while the board's key is denied. If the answer is yes, the
   /// daemon stops.
   void stop_if_denied_and(std::function<bool()> has_joined_again) {

@@ -36,6 +36,10 @@ bool is_table(const std::string& path, const DataSpec& spec) {
 
 }  // namespace
 
+bool wait_for_model_file(FollowSetup setup) {
+  return PredictionService(std::move(setup)).wait_for_model_file();
+}
+
 ExitCode follow(FollowSetup setup) {
   const std::string path = setup.options.data;
   const auto fail = setup.io.fail;

@@ -20,6 +20,7 @@ class FollowedTable final : public SampleSink {
   /// Returns the first piece of the next table, if that has ended this one.
   std::optional<LogPiece> read() {
     const FollowedPath followed = service_.followed();
+    is_watched_ = followed.is_watched;
     DataFiles files = followed.files;
     files.open = [&](const std::string& path) -> Result<OpenedFile> {
       if (path != name_ || lines_ > 0) return followed.files.open(path);
@@ -51,7 +52,7 @@ class FollowedTable final : public SampleSink {
       const Section& section = section_of(places[first].line);
       std::vector<SamplePlace> old, own;
       for (; end < places.size() && &section_of(places[end].line) == &section; ++end)
-        (is_old(places[end].line) ? old : own).emplace_back(places[end]).line =
+        (was_there(places[end].line) ? old : own).emplace_back(places[end]).line =
             section.line_in_file(places[end].line);
       service_.recall(section.file, std::span(features).subspan(first * width, old.size() * width),
                       old);
@@ -64,9 +65,10 @@ class FollowedTable final : public SampleSink {
 
   Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
     const FilePlace& place = problem.place;
-    if (place.file == name_ && place.line > 0 && is_old(place.line)) return {};
+    if (place.file == name_ && place.line > 0 && was_there(place.line)) return {};
     service_.warn(located(problem).message);
-    service_.outage_watch().add_unusable("the rows cannot be read: " + located(problem).message);
+    service_.outage_watch().add_unusable("the rows cannot be read: " + located(problem).message,
+                                         Outage::UnreadableRows);
     return {};
   }
   Status add_unusable(const std::string& /*file*/, const std::string& why) override {
@@ -75,14 +77,15 @@ class FollowedTable final : public SampleSink {
   }
   /// The summary at the end of a table would repeat earlier warnings.
   void warn(const std::string& text) override {
-    if (!has_ended_) service_.warn(text);
+    if (!has_ended_ && !(is_watched_ && was_there(lines_))) service_.warn(text);
   }
   const TrainedInputs* trained() const override { return service_.trained(); }
   bool calls_normal(std::span<const float> inputs, const SamplePlace& place) override {
     return service_.calls_normal(inputs, place);
   }
   const KnownTable* known_table() override { return service_.known_table(); }
-  bool is_old(std::uint64_t line) const override { return line <= old_lines_; }
+  /// A watcher checks old rows like new ones, so that no restart or new model hides a dead sensor.
+  bool is_old(std::uint64_t line) const override { return !is_watched_ && was_there(line); }
   void remark(const std::string& text) override { log_info("{}", text); }
   FilePlace origin_of(const FilePlace& place) const override {
     if (place.file != name_ || sections_.empty()) return place;
@@ -102,6 +105,9 @@ class FollowedTable final : public SampleSink {
       return line < first_in_table ? first_in_file : line - first_in_table + first_in_file;
     }
   };
+
+  /// True for the lines from before the start, or from before the model in use.
+  bool was_there(std::uint64_t line) const { return line <= old_lines_; }
 
   const Section& section_of(std::uint64_t line) const {
     auto section = sections_.rbegin();
@@ -163,7 +169,7 @@ class FollowedTable final : public SampleSink {
   std::optional<LogPiece> next_;
   std::deque<Section> sections_;
   std::uint64_t lines_ = 0, old_lines_ = 0;
-  bool has_samples_ = false, has_ended_ = false;
+  bool is_watched_ = false, has_samples_ = false, has_ended_ = false;
   bool has_other_model_ = false;  // which needs other samples
 };
 

@@ -33,6 +33,7 @@ struct FollowedPath {
   std::function<KnownPart(const std::string& path)> known_part = [](const std::string& /*path*/) {
     return KnownPart();
   };
+  bool is_watched = false;  ///< a watcher reads all earlier files, not only those for context
 };
 
 }  // namespace signet

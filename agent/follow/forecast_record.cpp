@@ -49,8 +49,8 @@ void ForecastRecord::use(const ModelCard& card) {
   if (!subject_.empty()) load(card);
 }
 
-std::optional<std::string> ForecastRecord::state_in(const File& file) const {
-  const auto bytes = read_file(file.path);
+std::optional<std::string> ForecastRecord::state_in(const std::string& path) const {
+  const auto bytes = read_file(path);
   if (!bytes && bytes.error().kind != ErrorKind::Missing) warn_(bytes.error().message);
   if (!bytes) return std::nullopt;
   const std::string text(to_text(*bytes));
@@ -60,19 +60,21 @@ std::optional<std::string> ForecastRecord::state_in(const File& file) const {
 }
 
 void ForecastRecord::load(const ModelCard& card) {
-  const auto warn_of = [&](const File& file) {
-    warn_(file.path +
+  const std::string recent = saved_live_error_path(model_path_, card.job);
+  const std::string intervals = std::filesystem::path(recent).replace_extension(".intervals");
+  const auto warn_of = [&](const std::string& path) {
+    warn_(path +
           ": is damaged, so the saved forecast errors are ignored; the file will be overwritten");
   };
-  if (const auto state = state_in(error_file_); state && recent_.restore(*state)) {
+  if (const auto state = state_in(recent); state && recent_.restore(*state)) {
     reported_ = read_live_error(model_path_, card.job).value_or(LiveError());
   } else if (state) {
-    warn_of(error_file_);
+    warn_of(recent);
   }
-  const auto state = coverage_ ? state_in(intervals_file_) : std::nullopt;
+  const auto state = coverage_ ? state_in(intervals) : std::nullopt;
   if (!state) return;
   const auto errors = parse_past_errors(*state, card.errors_count());
-  if (!errors) return warn_of(intervals_file_);
+  if (!errors) return warn_of(intervals);
   intervals_.add_rows(*errors);
 }
 

@@ -45,7 +45,7 @@ class ForecastRecord {
   std::string subject_of(const ModelCard& card) const;
   bool continues_with(const ModelCard& card) const;
   /// The last line of a file, if the one before it is `subject_`.
-  std::optional<std::string> state_in(const File& file) const;
+  std::optional<std::string> state_in(const std::string& path) const;
   void load(const ModelCard& card);
   void write(File& file, const std::string& text);
 

@@ -23,8 +23,14 @@ struct LiveError {
 /// that two of them reveal no single reading. None if there is no readable file.
 std::optional<LiveError> read_live_error(const std::string& model_path, const std::string& job);
 
-/// The file of these figures: live/NAME.JOB.error in the model's folder.
+/// The file live/NAME.JOB.SUFFIX in the model's folder.
+std::string live_path_beside(const std::string& model_path, const std::string& job,
+                             const char* suffix);
+/// The file in which a service saves these figures. It is beside the model, unless systemd gives
+/// the service the state folder `live`, which is the only one that it may write to.
 std::string live_error_path(const std::string& model_path, const std::string& job);
+/// The newer file of these two places, for the agent and for a service that starts.
+std::string saved_live_error_path(const std::string& model_path, const std::string& job);
 /// The first line of that file. The service keeps its state below it.
 std::string live_error_line(const LiveError& error);
 

@@ -1,6 +1,7 @@
 #include "agent/follow/log_reader.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "agent/board/access_advice.hpp"
@@ -61,9 +62,11 @@ void LogReader::begin_file(const std::string& path) {
 }
 
 void LogReader::begin_table(std::uint64_t old_bytes) {
-  const std::uint64_t bytes =
+  const std::uint64_t context =
       std::max(followed_.spec.series.windows() ? kWindowContextBytes : kRowContextBytes,
                rows_recalled(followed_.spec) * kLongLineBytes);
+  const std::uint64_t bytes =
+      followed_.is_watched ? std::numeric_limits<std::uint64_t>::max() : context;
   const auto earlier =
       files_.earlier_than(*current_, followed_.spec.series.whole_recordings ? 0 : bytes);
   earlier_.assign(earlier.begin(), earlier.end());

@@ -1,6 +1,7 @@
 #include "agent/follow/outage_watch.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 #include <vector>
 
@@ -40,10 +41,33 @@ void OutageWatch::begin(Instant now, std::size_t rows_per_sample) {
 }
 
 void OutageWatch::add_sample(const std::string& group, std::int64_t ms) {
+  failure_.clear();
   if (last_ms_.size() >= outage_detail::kGroupsMax && !last_ms_.contains(group)) return;
   const std::int64_t before = std::exchange(last_ms_.try_emplace(group, ms).first->second, ms);
   const auto most = std::chrono::duration_cast<std::chrono::milliseconds>(outage_detail::kPauseMax);
-  if (ms > before) of_rows_.add(std::min(std::chrono::milliseconds(ms - before), most));
+  if (ms <= before) return;
+  const Duration pause = std::min(std::chrono::milliseconds(ms - before), most);
+  of_rows_.add(pause);
+  if (allows_rests_) note_rest(ms, pause);
+}
+
+void OutageWatch::note_rest(std::int64_t ms, Duration pause) {
+  constexpr std::int64_t kDays = 35;
+  const std::int64_t today = ms / kMsPerDay;
+  const auto [rest, is_new_day] = rests_.try_emplace(today, pause);
+  rest->second = std::max(rest->second, pause);
+  if (is_new_day)
+    std::erase_if(rests_, [today](const auto& one) {
+      return one.first <= today - kDays || one.first > today + kDays;
+    });
+}
+
+Duration OutageWatch::usual_rest() const {
+  constexpr std::size_t kRestsMin = 3;
+  std::vector<Duration> rests(kRestsMin);
+  for (const auto& [day, rest] : rests_) rests.push_back(rest);
+  std::ranges::sort(rests, std::greater());
+  return rests[kRestsMin - 1];
 }
 
 void OutageWatch::add_answer(Instant now) {
@@ -51,28 +75,41 @@ void OutageWatch::add_answer(Instant now) {
   if (std::exchange(has_answered_, true) && now - answered_ > outage_detail::kOneWrite)
     of_answers_.add(now - answered_);
   answered_ = now;
-  unusable_ = 0;
-  why_.clear();
+  forget_unusable();
 }
 
-void OutageWatch::add_unusable(std::string why) {
+void OutageWatch::forget_unusable() {
+  unusable_ = 0;
+  why_.clear();
+  failure_.clear();
+}
+
+void OutageWatch::add_unusable(std::string why, Outage kind) {
   ++unusable_;
   why_ = std::move(why);
+  kind_ = kind;
 }
 
 void OutageWatch::add_failure(std::string why) {
-  unusable_ = unusable_max_;
-  why_ = std::move(why);
+  failure_ = std::move(why);
+}
+
+Outage OutageWatch::outage(Instant now) const {
+  if (answered_ == kNever) return Outage::None;
+  if (!failure_.empty()) return Outage::UnreadableRows;
+  if (unusable_ >= unusable_max_) return kind_;
+  const Duration silence = now - answered_;
+  if (silence < outage_detail::kSilenceMin) return Outage::None;
+  // A logger may collect its rows, and write them together.
+  const std::optional<Duration> limit = std::max(of_rows_.limit(), of_answers_.limit());
+  if (!limit || silence < *limit || silence < usual_rest() * 3 / 2) return Outage::None;
+  return why_.empty() ? Outage::NoNewRows : kind_;
 }
 
 std::string OutageWatch::reason(Instant now) const {
-  if (answered_ == kNever) return "";
-  if (unusable_ >= unusable_max_) return why_;
-  if (now - answered_ < outage_detail::kSilenceMin) return "";
-  // A logger may collect its rows, and write them together.
-  const std::optional<Duration> limit = std::max(of_rows_.limit(), of_answers_.limit());
-  if (!limit || now - answered_ < *limit) return "";
-  if (!why_.empty()) return why_;
+  const Outage kind = outage(now);
+  if (kind == Outage::None) return "";
+  if (kind != Outage::NoNewRows) return failure_.empty() ? why_ : failure_;
   const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(now - answered_).count();
   const auto rounded = seconds < 120 ? seconds : seconds / 60 * 60;
   return "the log has had no new row for " + time_span_text(1000 * rounded) +

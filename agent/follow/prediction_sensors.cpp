@@ -48,7 +48,8 @@ PredictionSensors::PredictionSensors(std::string board, std::string job, bool ha
 std::vector<PredictionSensors::Sensor> PredictionSensors::sensors_of_alarms(const ModelCard& card) {
   if (card.model.loss == LossKind::Reconstruction)
     return {{"alarm", Kind::Alarm}, {"causes", Kind::Names}};
-  return {{"alarm", Kind::Alarm}, {"class", Kind::Text}};
+  return {{"alarm", Kind::Alarm},
+          {.key = "class", .kind = Kind::Text, .without_alarm = card.data.normal_class}};
 }
 
 std::vector<PredictionSensors::Sensor> PredictionSensors::sensors_of_predictions(
@@ -124,6 +125,9 @@ MqttMessage PredictionSensors::configuration(const Sensor& sensor, const std::st
   if (sensor.kind == Kind::Alarm) value = "1 if " + value + R"( in ["start", "on"] else 0)";
   // A state has at most 255 characters.
   if (sensor.kind == Kind::Names) value = "(" + value + R"( | join(" + "))[:255])";
+  // The end of an alarm repeats its class and its causes.
+  if (has_only_alarms_ && sensor.kind != Kind::Alarm)
+    value += R"( if value_json["alarm"] == "start" else )" + json_text(sensor.without_alarm);
   Json config = {{"name", group.empty() ? sensor.key : group + " " + sensor.key},
                  {"unique_id", device_ + "_-" + object},
                  {"state_topic", topic_of(group)},

@@ -49,6 +49,7 @@ class PredictionSensors {
     Kind kind;
     bool has_attributes = true;
     std::string unit = {};
+    std::string without_alarm = {};  ///< its state between two alarms
 
     bool is_binary() const { return kind == Kind::Problem || kind == Kind::Alarm; }
     bool operator==(const Sensor&) const = default;

@@ -23,9 +23,9 @@ class Publisher {
   void set_model(const ModelCard& card, const PredictionFormat& format);
   /// In a burst it waits for the broker, but only once for one that takes no messages.
   void publish(const std::string& group, std::string json);
-  /// Call it for a row of a group without an alarm. If the broker still has the start of one from
-  /// an earlier process, this publishes its end.
-  void end_earlier_alarm(const std::string& group);
+  /// Call it for a row of a group without an alarm. If nothing was published for the group yet,
+  /// this gives it a state, which replaces whatever the broker has from an earlier process.
+  void note_normal(const std::string& group);
   /// Makes the sensors available or unavailable, also after a reconnection. Call it after
   /// publish(), so that no outdated value is shown in between.
   void set_available(bool available);
@@ -39,10 +39,8 @@ class Publisher {
   PredictionSensors sensors_;  // this and all but the last: under the mutex
   Backlog backlog_;
   bool stalled_ = false, forecasts_ = false;
-  std::map<std::string, MqttMessage>
-      newest_;  // current forecasts by topic, for each new connection
-  /// By topic: the end for an earlier process's start, or "" once this one has published there.
-  std::map<std::string, std::string> earlier_ends_;
+  /// The current forecasts or states of alarms by topic, for each new connection.
+  std::map<std::string, MqttMessage> newest_;
   MqttLink link_;  // last, because its thread uses the members above
 };
 

@@ -23,7 +23,8 @@ class ServiceSink final : public SampleSink {
   }
   Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
     service_.warn(problem.message);
-    service_.outage_watch().add_unusable("the rows cannot be read: " + problem.message);
+    service_.outage_watch().add_unusable("the rows cannot be read: " + problem.message,
+                                         Outage::UnreadableRows);
     return {};
   }
   Status add_unusable(const std::string& /*file*/, const std::string& why) override {

@@ -2,29 +2,21 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "agent/label/mark_files.hpp"
+#include "agent/label/mark_rows.hpp"
 #include "agent/label/marking.hpp"
-#include "agent/label/period_survey.hpp"
-#include "agent/label/table_edit.hpp"
 #include "agent/model/board_labels.hpp"
-#include "core/base/cause.hpp"
 #include "core/data/names.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/input/periods/log_times.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/log.hpp"
 
 namespace signet {
 namespace mark_checks_detail {
-
-bool is_open(const Mark& mark) {
-  return mark.outcome == MarkOutcome::Waiting || mark.outcome == MarkOutcome::Postponed;
-}
-
-bool is_in_force(const Mark& mark) {
-  return mark.outcome == MarkOutcome::Taken && !mark.is_withdrawn;
-}
 
 /// Unlike Mark::replaces(), this ignores their jobs, which may share a log.
 bool corrects(const Mark& mark, const Mark& earlier) {
@@ -36,19 +28,17 @@ Period period_of(const Mark& mark) {
           .from = written_time(mark.from),
           .to = mark.to ? std::optional(written_time(*mark.to)) : std::nullopt,
           .label = mark.label,
-          .group = mark.group};
+          .group = mark.group,
+          .yields = mark.label.empty()};
 }
 
 bool contradict(const Period& one, const Period& other) {
-  return (one.contains(other.from) || other.contains(one.from)) && one.label != other.label &&
+  return (one.contains(other.from) || other.contains(one.from)) && one.excludes(other) &&
          (one.applies_to(other.group) || other.applies_to(one.group));
 }
 
-MarkOutcome outcome_of(const Period& period, const LogPeriods& log) {
-  if (log.rows_of(period) > 0) return MarkOutcome::Taken;
-  if (log.newest() && !period.shares_clock(*log.newest())) return MarkOutcome::OtherClock;
-  const bool is_older = log.oldest() && !period.outlasts(*log.oldest(), 0);
-  return is_older ? MarkOutcome::BeforeLog : MarkOutcome::NoRows;
+bool is_endless(const Mark& mark) {
+  return mark.is_in_force() && !mark.to;
 }
 
 /// The marks of one log.
@@ -58,29 +48,29 @@ class LogMarks {
   LogMarks(const BoardLog& log, const DataFiles& files, std::vector<Mark*> marks)
       : log_(log), files_(files), marks_(std::move(marks)) {}
 
-  void settle() {
+  /// Returns the time of the log's newest row, if a mark in force has no end.
+  std::optional<LogTime> settle() {
     const auto settings = settings_of(log_, "", files_);
-    if (!settings) return postpone(settings.error());
+    if (!settings) {
+      postpone(settings.error());
+      return std::nullopt;
+    }
     read_own_periods(*settings);
     for (Mark* mark : marks_)
-      if (is_in_force(*mark) && contradicts_others(*mark)) mark->outcome = MarkOutcome::Overlap;
+      if (mark->is_in_force() && contradicts_others(*mark)) mark->outcome = MarkOutcome::Overlap;
     for (const Mark* mark : marks_)
-      if (is_in_force(*mark)) periods_.push_back({period_of(*mark), mark});
-    std::vector<Mark*> together;
+      if (mark->is_in_force()) periods_.push_back({period_of(*mark), mark});
+    const MarkRows rows = rows_of_marks(*settings);
     for (Mark* mark : marks_) {
-      if (!is_open(*mark)) continue;
-      if (!is_correction(*mark)) {
-        together.push_back(mark);
-        continue;
-      }
+      if (!mark->waits()) continue;
+      decide(*mark, rows, settings->spec);
       // Its outcome decides which rows are free for the later marks.
-      decide(std::exchange(together, {}), *settings);
-      decide({&mark, 1}, *settings);
-      if (is_open(*mark)) return;
-      if (is_in_force(*mark))
-        std::erase_if(periods_, [mark](const Claim& claim) { return claim.yields_to(*mark); });
+      if (mark->waits() && is_correction(*mark)) break;
     }
-    decide(together, *settings);
+    const bool has_endless = std::ranges::any_of(periods_, [](const Claim& claim) {
+      return claim.mark != nullptr && is_endless(*claim.mark);
+    });
+    return has_endless ? rows.newest_row : std::nullopt;
   }
 
  private:
@@ -88,7 +78,9 @@ class LogMarks {
     Period period;
     const Mark* mark = nullptr;  ///< null for a line of the owner's tables
 
-    bool yields_to(const Mark& other) const { return mark != nullptr && corrects(other, *mark); }
+    bool is_corrected_by(const Mark& other) const {
+      return mark != nullptr && corrects(other, *mark);
+    }
   };
 
   bool is_correction(const Mark& mark) const {
@@ -96,24 +88,45 @@ class LogMarks {
                                [&mark](const Mark* earlier) { return corrects(mark, *earlier); });
   }
 
-  /// These marks have different starts, so that they fit into one table.
-  void decide(std::span<Mark* const> open, const LogSettings& settings) {
-    std::map<std::string, std::vector<Mark*>> by_column;
-    for (Mark* mark : open)
-      if (admits(*mark, settings.spec)) by_column[mark->group_column].push_back(mark);
-    for (auto& [column, marks] : by_column) {
-      const auto own = column.empty() ? settings : settings_of(log_, column, files_);
-      if (!own) postpone(own.error());
-      while (own && !marks.empty() && count_rows(*own, marks))
-        std::erase_if(marks, [](const Mark* mark) { return !is_open(*mark); });
+  /// Reads the log once for each column of groups that the marks name.
+  MarkRows rows_of_marks(const LogSettings& settings) const {
+    std::map<std::string, std::vector<const Mark*>> by_column;
+    for (Mark* mark : marks_) {
+      if (!mark->waits() && !is_endless(*mark)) continue;
+      if (mark->waits() && !mark->group.empty() && !has_column_of_groups(*mark, settings.spec)) {
+        if (!log_.jobs.empty()) mark->outcome = MarkOutcome::NoGroups;
+        continue;
+      }
+      by_column[mark->group_column].push_back(mark);
     }
-    std::erase_if(periods_, [](const Claim& claim) {
-      return claim.mark != nullptr && !is_open(*claim.mark) && !is_in_force(*claim.mark);
-    });
+    MarkRows all;
+    for (const auto& [column, marks] : by_column) {
+      const auto own = column.empty() ? settings : settings_of(log_, column, files_);
+      auto rows = own ? find_rows(marks, log_, *own, files_) : own.error();
+      if (!rows) postpone(rows.error());
+      if (!rows) continue;
+      all.outcomes.merge(rows->outcomes);
+      if (rows->newest_row) all.newest_row = rows->newest_row;
+    }
+    return all;
+  }
+
+  /// A mark that cannot be judged yet keeps its rows from the later ones.
+  void decide(Mark& mark, const MarkRows& rows, const DataSpec& spec) {
+    mark.label = spelling_of(mark, spec);
+    if (contradicts_others(mark)) {
+      mark.outcome = MarkOutcome::Overlap;
+      return;
+    }
+    if (const auto found = rows.outcomes.find(&mark); found != rows.outcomes.end())
+      mark.outcome = found->second;
+    if (mark.is_in_force())
+      std::erase_if(periods_, [&mark](const Claim& claim) { return claim.is_corrected_by(mark); });
+    if (mark.is_in_force() || mark.waits()) periods_.push_back({period_of(mark), &mark});
   }
 
   void postpone(const Error& error) const {
-    if (std::ranges::any_of(marks_, [](const Mark* mark) { return is_open(*mark); }))
+    if (std::ranges::any_of(marks_, [](const Mark* mark) { return mark->waits(); }))
       log_warning("the coordinator's marks cannot be checked yet: {}", error.message);
   }
 
@@ -126,7 +139,7 @@ class LogMarks {
   bool contradicts_others(const Mark& mark) const {
     const Period period = period_of(mark);
     return std::ranges::any_of(periods_, [&](const Claim& claim) {
-      return contradict(period, claim.period) && !claim.yields_to(mark);
+      return contradict(period, claim.period) && !claim.is_corrected_by(mark);
     });
   }
 
@@ -134,7 +147,7 @@ class LogMarks {
   std::string spelling_of(const Mark& mark, const DataSpec& spec) const {
     std::vector<std::string> known = known_classes(log_, spec);
     for (const Claim& claim : periods_)
-      if (!claim.yields_to(mark)) known.push_back(claim.period.label);
+      if (!claim.is_corrected_by(mark)) known.push_back(claim.period.label);
     const std::string spelled = known_spelling(mark.label, known);
     const bool is_known = std::ranges::count(known, spelled) > 0;
     return !is_known && lower_case(mark.label) == "normal" ? spec.normal_class : spelled;
@@ -150,59 +163,6 @@ class LogMarks {
            (log_.jobs.empty() || std::ranges::any_of(log_.jobs, has_column));
   }
 
-  /// The checks that need no rows.
-  bool admits(Mark& mark, const DataSpec& spec) {
-    if (!mark.group.empty() && !has_column_of_groups(mark, spec)) {
-      if (!log_.jobs.empty()) mark.outcome = MarkOutcome::NoGroups;
-      return false;
-    }
-    mark.label = spelling_of(mark, spec);
-    if (contradicts_others(mark)) {
-      mark.outcome = MarkOutcome::Overlap;
-      return false;
-    }
-    periods_.push_back({period_of(mark), &mark});
-    return true;
-  }
-
-  /// Reads the log with these marks. Returns false if it has decided none of them.
-  bool count_rows(LogSettings settings, std::span<Mark* const> marks) const {
-    std::vector<NewLine> lines;
-    for (const Mark* mark : marks) lines.push_back(line_of(*mark));
-    settings.table = "the coordinator's marks";
-    const DataFiles files = with_table_text(files_, settings, table_text(lines));
-    const auto survey = survey_periods(settings, files);
-    if (!survey) return refuse_for(survey.error(), settings.table, marks);
-    const auto table = survey->periods->tables().find(settings.table);
-    if (!survey->periods->newest() || table == survey->periods->tables().end()) return false;
-    for (std::size_t i = 0; i < std::min(marks.size(), table->second.periods.size()); ++i) {
-      marks[i]->outcome = outcome_of(table->second.periods[i], *survey->periods);
-    }
-    return !table->second.periods.empty();
-  }
-
-  /// Returns false if the error is not the fault of a mark.
-  bool refuse_for(const Error& error, const std::string& table,
-                  std::span<Mark* const> marks) const {
-    constexpr std::uint64_t kFirstLine = 2;
-    if (error.cause == Cause::PeriodsWithoutTimes && !log_.jobs.empty()) {
-      for (Mark* mark : marks) mark->outcome = MarkOutcome::NoRows;
-      return true;
-    }
-    const std::uint64_t line = error.place.file == table ? error.place.line : 0;
-    if (line < kFirstLine || line - kFirstLine >= marks.size()) {
-      postpone(error);
-      return false;
-    }
-    Mark& wrong = *marks[static_cast<std::size_t>(line - kFirstLine)];
-    wrong.outcome = MarkOutcome::Overlap;
-    if (error.cause != Cause::PeriodsOnOtherClock) return true;
-    for (Mark* mark : marks)
-      if (mark->from.offset_min.has_value() == wrong.from.offset_min.has_value())
-        mark->outcome = MarkOutcome::OtherClock;
-    return true;
-  }
-
   const BoardLog& log_;
   const DataFiles& files_;
   std::vector<Mark*> marks_;
@@ -214,7 +174,7 @@ void replace_earlier(const Mark& taken, std::vector<Mark>& marks) {
   std::erase_if(marks, [&](const Mark& earlier) { return taken.replaces(earlier); });
   for (Mark& earlier : marks)
     if (corrects(taken, earlier) && taken.log == earlier.log &&
-        (is_open(earlier) || is_in_force(earlier) || earlier.outcome == MarkOutcome::BeforeLog))
+        (earlier.waits() || earlier.is_in_force() || earlier.outcome == MarkOutcome::BeforeLog))
       earlier.outcome = MarkOutcome::Replaced;
 }
 
@@ -230,13 +190,17 @@ class MarkPlacer {
     mark.log.clear();
     mark.outcome = place(mark);
     if (mark.is_withdrawn) replace_earlier(mark, marks);
-    if (marks.size() >= kBoardMarksMax) {
-      const auto spent = std::ranges::find_if_not(marks, is_in_force);
+    const auto counts = [](const Mark& one) { return one.is_in_force() || one.waits(); };
+    const auto is_replaced = [&mark](const Mark& earlier) { return mark.replaces(earlier); };
+    if (mark.waits() && std::ranges::none_of(marks, is_replaced) &&
+        std::cmp_greater_equal(std::ranges::count_if(marks, counts), kBoardMarksMax))
+      mark.outcome = MarkOutcome::Full;
+    // A withdrawal is kept for a coordinator that is restored from a backup with its mark.
+    if (marks.size() >= kListedMarksMax / 2) {
+      auto spent = std::ranges::find(marks, true, &Mark::is_withdrawn);
+      if (spent == marks.end()) spent = std::ranges::find_if_not(marks, counts);
       if (spent != marks.end()) marks.erase(spent);
     }
-    const auto is_replaced = [&mark](const Mark& earlier) { return mark.replaces(earlier); };
-    if (marks.size() >= kBoardMarksMax && is_open(mark) && std::ranges::none_of(marks, is_replaced))
-      mark.outcome = MarkOutcome::Full;
     marks.push_back(std::move(mark));
   }
 
@@ -278,9 +242,9 @@ void add_job(const Job& job, BoardLog& log) {
 
 }  // namespace mark_checks_detail
 
-void settle_marks(std::vector<Mark>& marks, std::span<const Mark> received,
-                  const AgentConfig& config, const std::string& state_folder,
-                  const std::optional<Job>& job) {
+std::optional<LogTime> settle_marks(std::vector<Mark>& marks, std::span<const Mark> received,
+                                    const AgentConfig& config, const std::string& state_folder,
+                                    const std::optional<Job>& job) {
   using namespace mark_checks_detail;
   DataFiles files = config.own_files(plain_files());
   files.further_periods.clear();
@@ -290,21 +254,43 @@ void settle_marks(std::vector<Mark>& marks, std::span<const Mark> received,
   const BoardModels models = models_of_board(config, state_folder);
   const MarkPlacer placer(config, models, logs, files);
   for (const Mark& mark : received) placer.add(mark, marks);
-  if (config.privacy.epsilon_max) return;
+  if (config.privacy.epsilon_max) return std::nullopt;
+  std::optional<LogTime> newest_row;
   std::vector<Mark> taken;
   for (const BoardLog& log : logs) {
     std::vector<Mark*> own, open;
     for (Mark& mark : marks) {
       if (log_of(config, mark) != log.path) continue;
       if (job && mark.outcome == MarkOutcome::BeforeLog) mark.outcome = MarkOutcome::Postponed;
-      if (is_open(mark) || is_in_force(mark)) own.push_back(&mark);
-      if (is_open(mark)) open.push_back(&mark);
+      if (mark.waits() || mark.is_in_force()) own.push_back(&mark);
+      if (mark.waits()) open.push_back(&mark);
     }
-    if (!own.empty()) LogMarks(log, files, std::move(own)).settle();
+    if (own.empty()) continue;
+    if (const auto row = LogMarks(log, files, std::move(own)).settle()) newest_row = row;
     for (const Mark* mark : open)
-      if (is_in_force(*mark)) taken.push_back(*mark);
+      if (mark->is_in_force()) taken.push_back(*mark);
   }
   for (const Mark& mark : taken) replace_earlier(mark, marks);
+  return newest_row;
+}
+
+/// The marks that have not reached their table are checked again before the next run.
+std::optional<LogTime> settle_and_save_marks(std::vector<Mark>& marks,
+                                             std::span<const Mark> received,
+                                             const AgentConfig& config,
+                                             const std::string& state_folder,
+                                             const std::optional<Job>& job) {
+  std::set<std::uint64_t> in_tables;
+  for (const Mark& mark : marks)
+    if (mark.is_in_force()) in_tables.insert(mark.number);
+  const auto newest_row = settle_marks(marks, received, config, state_folder, job);
+  if (const Status saved = save_marks(marks, config, state_folder); !saved) {
+    log_warning("the coordinator's marks cannot be saved: {}", saved.error().message);
+    for (Mark& mark : marks)
+      if (mark.is_in_force() && !in_tables.contains(mark.number))
+        mark.outcome = MarkOutcome::Postponed;
+  }
+  return newest_row;
 }
 
 }  // namespace signet

@@ -71,8 +71,7 @@ Status save_marks(const std::vector<Mark>& marks, const AgentConfig& config,
   for (const auto& [path, table] : mark_tables(config, state_folder)) {
     std::vector<NewLine> lines;
     for (const Mark& mark : marks)
-      if (mark.outcome == MarkOutcome::Taken && !mark.is_withdrawn && log_of(config, mark) == path)
-        lines.push_back(line_of(mark));
+      if (mark.is_in_force() && log_of(config, mark) == path) lines.push_back(line_of(mark));
     Status written =
         lines.empty() ? remove_file(table) : write_if_changed(table, view_bytes(table_text(lines)));
     if (!written) return written;

@@ -104,7 +104,6 @@ void AgentSession::on_message(Instant now, const Welcome& welcome) {
                                           std::to_string(welcome.protocol) + ", this agent " +
                                           std::to_string(kProtocolOldest) + " to " +
                                           std::to_string(kProtocol) + "; update the older one");
-  joining_.note_release(welcome.job_version);
   const std::string* text = joining_.job_of(welcome);
   if (text == nullptr) return hello_again(now);
   serving_ = welcome.serving;
@@ -286,7 +285,6 @@ void AgentSession::begin(Instant now, const Welcome& welcome) {
 
 void AgentSession::on_message(Instant now, const Refuse& refuse) {
   const std::string said = std::string(to_string(refuse.reason)) + ": " + refuse.text;
-  joining_.note_release(refuse.job_version);
   switch (refuse.reason) {
     case RefusalReason::Protocol:
     case RefusalReason::DataMismatch:

@@ -54,7 +54,7 @@ constexpr auto kCauseRows = std::to_array<CauseRow>({
     {Cause::NoNormalRows,
      "the model in use flags nearly all rows (see `signet deploy --new-normal`)"},
     {Cause::UnansweredAlarms,
-     "its alarms are unanswered, so no normal rows are left; run `signet-agent label` there",
+     "its alarms are unanswered, so no normal rows are left; `signet alarms` lists them",
      Hindrance::UnansweredAlarms},
     {Cause::NoNormalClass, "too few samples have the label of data.normal_class"},
     {Cause::UnreadablePeriods, "the table of periods has an error"},

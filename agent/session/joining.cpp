@@ -119,7 +119,7 @@ void Joining::reconnect(const std::string& why) {
 void Joining::stay_out(Instant now, DeclinedJob& declined) {
   hello_open_ = no_run_ = false;
   waiting_reason_.clear();
-  if (!may_be_quiet()) {
+  if (!idle_pace_.is_far()) {
     next_hello_ = now + out_.jittered(declined.take_hello_wait());
     return;
   }
@@ -149,7 +149,7 @@ bool Joining::send_idle_heartbeat(Instant now) {
   if (std::cmp_greater_equal(idle_heartbeats_++, most) || now >= retry_at_) return false;
   Heartbeat heartbeat{{}, {}, Activity::Waiting};
   if (interval > IdlePace::kNear) heartbeat.quiet_s = idle_pace_.quiet_s();
-  out_.send(may_be_quiet() ? empty_heartbeat() : heartbeat);
+  out_.send(idle_pace_.is_far() ? empty_heartbeat() : heartbeat);
   next_hello_ = std::min(retry_at_, now + interval);
   return true;
 }

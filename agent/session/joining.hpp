@@ -60,7 +60,6 @@ class Joining {
   }
   /// A new connection was established, which gets its own time for an answer.
   void connect(Instant now, bool is_far);
-  void note_release(std::uint16_t job_version) { coordinator_version_ = job_version; }
   /// The text of a welcome's job; null if it names one that the board no longer has.
   const std::string* job_of(const Welcome& welcome);
   void set_has_offers(bool has_offers) { has_offers_ = has_offers; }
@@ -109,10 +108,6 @@ class Joining {
     }
   };
 
-  bool may_be_quiet() const {
-    return idle_pace_.is_far() && coordinator_version_ >= kJobVersionQuiet;
-  }
-
   SessionOutbox& out_;
   Identity identity_;
   std::string name_;
@@ -122,7 +117,6 @@ class Joining {
   bool no_run_ = false;           // the last answer was that the coordinator has no run
   unsigned idle_heartbeats_ = 0;  // since the last hello
   bool has_offers_ = false, is_denied_ = false;
-  std::uint16_t coordinator_version_ = 0;
   Instant retry_at_ = kNever;  // of the declined job, while a far board stays out quietly
   IdlePace idle_pace_;
   Instant next_hello_;

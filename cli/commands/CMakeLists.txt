@@ -1,6 +1,7 @@
 # The command line of `signet`: a file for each command. It is a library, for tests.
 add_library(signet_commands STATIC options.cpp shared_options.cpp
-  agents.cpp alarms.cpp deploy.cpp evaluate.cpp export.cpp forget.cpp init.cpp label.cpp models.cpp page.cpp
+  agents.cpp alarms.cpp deploy.cpp evaluate.cpp export.cpp forget.cpp init.cpp label.cpp models.cpp notify.cpp
+  page.cpp
   predict.cpp rename.cpp resume.cpp retire.cpp revoke.cpp rounds.cpp runs.cpp simulate.cpp
   start.cpp status.cpp stop.cpp token.cpp)
 add_library(signet::commands ALIAS signet_commands)

@@ -11,6 +11,7 @@
 #include "core/base/from_text.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
+#include "core/input/bytes/file_text.hpp"
 #include "core/platform/wall_clock.hpp"
 
 namespace signet {
@@ -41,8 +42,9 @@ ExitCode show_alarms(const AlarmsCommand& command, const AskForAlarms& ask) {
     }
     for (BoardAlarmsAnswer& board : part->boards) {
       for (AlarmAnswer& alarm : board.alarms)
-        for (std::string* words : {&alarm.confirm, &alarm.dismiss})
+        for (std::string* words : {&alarm.confirm, &alarm.dismiss, &alarm.leave_out})
           *words = as_typed(*words, asked);
+      for (std::string& words : board.leave_out) words = as_typed(words, asked);
       if (!print_out(std::exchange(before, ",\n") + print_json(board_alarms_json(board), 2)))
         return ExitCode::Other;
     }
@@ -74,18 +76,22 @@ struct AlarmsOptions {
 void add_alarms_command(CommandLine& line) {
   const auto options = std::make_shared<AlarmsOptions>();
   Command command(line, "alarms",
-                  "List the boards' alarms of the last week, and the commands that answer them.");
+                  "List the unanswered and the recent alarms, and the commands that answer them.");
   command.option("board", options->board, "BOARD", "Only this board, with all its commands");
-  command.option("--days", options->days, "N", "List the last N days, up to 30; default: 7");
+  command.option("--days", options->days, "N",
+                 "List the answered alarms of the last N days, up to 30; default: 7");
   options->asking.add_to(command);
   command.examples({"sudo signet alarms", "sudo signet alarms east --days 30"});
   command.on_parsed([options](std::string& errors) {
-    AlarmsCommand parsed{options->asking.checked(errors), {options->board.value_or("")}};
+    AlarmsCommand parsed{options->asking.checked(errors),
+                         {std::string(trimmed(options->board.value_or("")))}};
     parsed.question.brief = !parsed.asked.json;
     if (options->days) parsed.question.days = from_text<std::int64_t>(*options->days).value_or(0);
     if (parsed.question.days < 1 || parsed.question.days > AlarmDesk::kKeptDays)
-      append_line(errors, "--days: is " + quoted_text(options->days.value_or("")) +
-                              "; must be 1 to 30, because older alarms are not kept");
+      append_line(
+          errors,
+          "--days: is " + quoted_text(options->days.value_or("")) +
+              "; must be 1 to 30, because older alarms are only kept until they are answered");
     return Call(run_alarms, std::move(parsed));
   });
 }

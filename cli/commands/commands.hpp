@@ -28,6 +28,7 @@ void add_runs_command(CommandLine& line);
 void add_models_command(CommandLine& line);
 void add_alarms_command(CommandLine& line);
 void add_label_command(CommandLine& line);
+void add_notify_command(CommandLine& line);
 void add_deploy_command(CommandLine& line);
 void add_forget_command(CommandLine& line);
 void add_retire_command(CommandLine& line);
@@ -38,7 +39,7 @@ inline constexpr std::array kCommands{
     add_page_command,   add_rounds_command,   add_token_command,    add_revoke_command,
     add_rename_command, add_predict_command,  add_evaluate_command, add_export_command,
     add_start_command,  add_stop_command,     add_resume_command,   add_runs_command,
-    add_models_command, add_alarms_command,   add_label_command,    add_deploy_command,
-    add_forget_command, add_retire_command};
+    add_models_command, add_alarms_command,   add_label_command,    add_notify_command,
+    add_deploy_command, add_forget_command,   add_retire_command};
 
 }  // namespace signet

@@ -4,6 +4,7 @@
 #include "cli/orders.hpp"
 #include "cli/saved_alarms.hpp"
 #include "coordinator/control/alarm_protocol.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
 #include "core/config/command_line.hpp"
 #include "core/input/bytes/file_text.hpp"
@@ -37,7 +38,8 @@ std::string deed_text(const Mark& mark, const std::string& board) {
   if (mark.is_withdrawn) return "the mark of " + from + " on " + board + " is withdrawn";
   return "the rows of " + board + " from " + from +
          (mark.to ? " to " + log_time_text(*mark.to) : " on") +
-         (mark.label.empty() ? " are left out" : " are marked as " + quoted_text(mark.label));
+         (mark.label.empty() ? " are left out, unless another mark has them,"
+                             : " are marked as " + quoted_text(mark.label));
 }
 
 ExitCode make_mark(const LabelCommand& command) {
@@ -48,11 +50,12 @@ ExitCode make_mark(const LabelCommand& command) {
   if (auto saved = coordinator->ask(alarm_request_text(command.order), read_done); !saved)
     return not_done(saved.error());
   const std::string& board = command.order.board;
-  return show_answer(command.asked.json ? "{}\n"
-                                        : deed_text(*mark, board) +
-                                              " from the next run on, if the board agrees\n`" +
-                                              as_typed("signet label " + board, command.asked) +
-                                              "` shows its answer\n");
+  return show_answer(command.asked.json
+                         ? "{}\n"
+                         : deed_text(*mark, board) +
+                               " from the next run on, if the board agrees\n`" +
+                               as_typed("signet label " + name_word(board), command.asked) +
+                               "` shows its answer\n");
 }
 
 struct MarkOptions {
@@ -89,8 +92,9 @@ void add_label_command(CommandLine& line) {
   command.required("board", options->board, "BOARD", "The board's name");
   command.list("period", options->period, "FROM TO CLASS",
                "Two times by the log's clock, and the name of the fault, or normal. TO is "
-               "excluded, and '' means that the fault is still going on. The CLASS '' leaves the "
-               "rows out. If the board takes it, it replaces a mark with the same FROM and group");
+               "excluded, and '' means that the fault is still going on. The CLASS '' leaves out "
+               "the rows that no other mark has, and answers their alarms. If the board takes it, "
+               "it replaces a mark with the same FROM and group");
   command.option("--group", options->group, "VALUE", "Limit the mark to one machine of data.group");
   command.option("--job", options->job, "NAME",
                  "Use the log of this job, if the board has several");

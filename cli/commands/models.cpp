@@ -2,7 +2,9 @@
 #include "cli/commands/commands.hpp"
 #include "cli/commands/shared_options.hpp"
 #include "cli/orders.hpp"
+#include "coordinator/runs/alarm_folder.hpp"
 #include "coordinator/runs/run_offer.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 
@@ -13,9 +15,12 @@ Result<std::vector<BoardModelsAnswer>> saved_models(const std::string& folder) {
   auto record = load_deployments(folder);
   if (!record) return record.error();
   const Deployments deployments(*std::move(record));
+  const auto desk = AlarmFolder(folder).load(AlarmFolder::Damaged::Skip);
+  if (!desk) return desk.error();
   std::vector<BoardModelsAnswer> boards;
   for (const auto& [name, board] : deployments.record().boards)
-    boards.push_back(answer_models(deployments, name));
+    add_alarms(desk->book(name), wall_clock().utc_ms / 1000,
+               boards.emplace_back(answer_models(deployments, name)));
   if (const auto runs = list_runs(folder, WhichRuns::All)) name_runs(*runs, boards);
   return boards;
 }

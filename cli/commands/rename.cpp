@@ -20,7 +20,8 @@ struct RenameOptions {
 
 void add_rename_command(CommandLine& line) {
   const auto options = std::make_shared<RenameOptions>();
-  Command command(line, "rename", "Rename an agent; it keeps its key.");
+  Command command(line, "rename",
+                  "Rename an agent; it keeps its key and marks, and gets those of its new name.");
   command.required("name", options->order.name, "OLD", "The agent's name");
   command.required("to", options->order.to, "NEW", "Its new name");
   options->asking.add_to(command);

@@ -21,7 +21,7 @@ ExitCode run_retire(const RetireCommand& command) {
   if (command.asked.json) return show_answer("{}\n");
   return show_answer(
       "the job " + quoted_text(command.job) +
-      " is retired; its runs and the boards' models stay\n"
+      " is retired; its runs and the boards' models stay, but raise no more alarms\n"
       "a new run brings it back, so remove its cron line, or disable its timer with\n"
       "`sudo systemctl disable --now`. A timer has the name of the job's file:\n  " +
       kListTimers + "\n");
@@ -36,7 +36,8 @@ struct RetireOptions {
 
 void add_retire_command(CommandLine& line) {
   const auto options = std::make_shared<RetireOptions>();
-  Command command(line, "retire", "Stop reporting on a job; its runs and the boards' models stay.");
+  Command command(line, "retire",
+                  "Stop the reports and alarms of a job; its runs and the boards' models stay.");
   command.required("name", options->job, "NAME", "The job's name");
   options->asking.add_to(command);
   command.examples({"sudo signet retire room"});

@@ -19,8 +19,9 @@ struct RevokeOptions {
 
 void add_revoke_command(CommandLine& line) {
   const auto options = std::make_shared<RevokeOptions>();
-  Command command(line, "revoke",
-                  "Revoke an agent's key; a new card that joins under its name gets its marks.");
+  Command command(
+      line, "revoke",
+      "Revoke an agent's key; its open marks end, and the next card of that name gets all.");
   command.required("name", options->order.name, "NAME", "The agent's name");
   options->asking.add_to(command);
   command.examples({"sudo signet revoke cellar"});

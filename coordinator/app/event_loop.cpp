@@ -67,7 +67,8 @@ void EventLoop::turn() {
     service_.operators().answer_question(training_ ? static_cast<RunView&>(*training_) : view_);
     advance();
     service_.operators().enrol_board();
-    service_.models().save_reports(now);
+    notify(now);  // It saves its lines first, because a board does not repeat a saved alarm.
+    std::ignore = service_.models().save_reports(now);
   }
   guard_memory(now);
   sleep_.keep_awake(life_.needs_machine_awake());
@@ -191,6 +192,16 @@ void EventLoop::guard_memory(Instant now) {
                 : memory_allowance(0, std::max(enrolled, view_.boards_expected()));
   ports_ = guard_.check(now, allowance, service_.transport(), [this] {
     if (training_) training_->clear_progress();
+  });
+}
+
+void EventLoop::notify(Instant now) {
+  Notifier* notifier = service_.notifier();
+  if (notifier == nullptr) return;
+  notifier->turn(now, [this, now] {
+    StatusAnswer status = (training_ ? static_cast<RunView&>(*training_) : view_).status(now);
+    complete_status(status);
+    return std::move(status.jobs);
   });
 }
 

@@ -82,6 +82,7 @@ class EventLoop {
   void follow_download(Instant now);
   void end_download();
   void guard_memory(Instant now);
+  void notify(Instant now);
   void show_page(Instant now);
   void report_status(Instant now);
   void complete_status(StatusAnswer& status) const;

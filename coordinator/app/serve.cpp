@@ -422,6 +422,7 @@ ExitCode serve(const CoordinatorOptions& options, const CoordinatorConfig& confi
   auto runs = list_runs(service.folder(), WhichRuns::All);
   if (!runs) return fail({ExitCode::State, runs.error()});
   service.open_page();
+  service.open_notifier();
   return Server(service, folders, *std::move(runs), signals).run(std::move(start));
 }
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <map>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "coordinator/app/continuation.hpp"
@@ -34,7 +35,8 @@ FinishedRun finished_run(const Job& job, std::uint64_t number, std::int64_t time
           .boards_min = round.retrain_share ? round.quorum : round.agents,
           .settings = settings_digest(folders, number),
           .is_useful = false,
-          .normal_class = job.data.normal_class};
+          .normal_class = job.data.normal_class,
+          .epsilon = job.privacy.epsilon};
 }
 
 /// The first loss is the scale of the others. That of a continued run is too low for this.
@@ -118,7 +120,7 @@ void note_failure(const RunFolders& folders, const SaveFailure& failure, const J
     models.note(job.name, RunNoted{job.name, {failure.number, run.run.time, standing}});
   else
     models.note(job.name, RunEnded{std::move(run), standing});
-  models.save_reports(steady_now(), true);
+  std::ignore = models.save_reports(steady_now(), true);
 }
 
 Status judge_run(const RunFolders& folders, std::uint64_t number, ModelServer& models) {
@@ -131,7 +133,7 @@ Status judge_run(const RunFolders& folders, std::uint64_t number, ModelServer& m
         "useful model; the boards keep their current models",
         number);
     models.note(attendance->job, RunEnded{*attendance, run->status.judged.standing});
-    models.save_reports(steady_now(), true);
+    std::ignore = models.save_reports(steady_now(), true);
     return {};
   }
   auto model = offer_of(*run, folders.offered_file(number));

@@ -41,7 +41,7 @@ std::function<std::vector<Bytes>()> refusal_of_strangers() {
       next_log = steady_now() + std::chrono::minutes(1);
       log_warning("a connection was refused: {}", why);
     }
-    // Agents of 0.11 know no other reason that ends them whatever their state.
+    // This reason ends an agent whatever its state.
     return encode(Refuse{RefusalReason::NameMismatch, why, {}});
   };
 }
@@ -123,6 +123,14 @@ void Service::open_page() {
   page_->feed->set_address(addresses.empty() ? transport_->agent_endpoint() : addresses.front());
 }
 
+void Service::open_notifier() {
+  if (config_.notify.empty()) return;
+  notifier_ = std::make_unique<Notifier>(config_.notify, folder());
+  operators().set_notices(notifier_->notices());
+  models().watch_alarms(
+      [this](const NewAlarm& alarm) { notifier_->notices().add_alarm(steady_now(), alarm); });
+}
+
 void Service::open_mqtt(MqttResults results) {
   if (!page_ || mqtt_) return;
   mqtt_ = signet::open_mqtt(options_, config_, results, *page_->feed, no_core_dumps_);
@@ -182,7 +190,8 @@ Result<std::unique_ptr<Training>> Service::open_training(Run& run) {
 }
 
 void Service::close(bool over) {
-  if (models_) models_->save_reports(steady_now(), true);
+  if (notifier_) notifier_->close();
+  if (models_) std::ignore = models_->save_reports(steady_now(), true);
   if (mqtt_) mqtt_->close(over);
   if (page_ && over) page_->wait_for_viewers();
 }

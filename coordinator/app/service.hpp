@@ -9,6 +9,7 @@
 #include "coordinator/app/open_mqtt.hpp"
 #include "coordinator/app/open_page.hpp"
 #include "coordinator/app/run.hpp"
+#include "coordinator/daemon/notifier.hpp"
 #include "coordinator/daemon/training.hpp"
 #include "coordinator/store/write_budget.hpp"
 #include "core/platform/files/disk_use.hpp"
@@ -32,6 +33,8 @@ class Service {
   /// Fails like CoordinatorTransport::open_control().
   Status open_control();
   void open_page();
+  /// Does nothing without the key `notify`.
+  void open_notifier();
   /// Does nothing if the link to the broker is open, because a new one would make all entities
   /// unavailable for a moment.
   void open_mqtt(MqttResults results);
@@ -39,6 +42,7 @@ class Service {
   CoordinatorTransport& transport() { return *transport_; }
   Operators& operators() { return *operators_; }
   ModelServer& models() { return *models_; }
+  Notifier* notifier() const { return notifier_.get(); }
   OpenedPage* page() const { return page_.get(); }
   PageFeed* feed() const { return page_ ? page_->feed.get() : nullptr; }
   Connections& connections() { return connections_; }
@@ -64,6 +68,7 @@ class Service {
   std::optional<OpenedFleet> fleet_;          // none without keys
   std::unique_ptr<CoordinatorTransport> transport_;
   Connections connections_;
+  std::unique_ptr<Notifier> notifier_;
   std::optional<ModelServer> models_;
   std::optional<Operators> operators_;
   SharedRuns runs_;

@@ -41,6 +41,33 @@ config::TextRule mqtt_rule() {
       true};
 }
 
+/// Unlike other lists, it may have a text twice.
+void read_notify(CoordinatorConfig& into, const config::Value& value, const config::Place& place) {
+  const auto* words = std::get_if<config::List>(&value.data);
+  if (words == nullptr)
+    return place.refuse("is " + std::string(config::kind_name(value)) +
+                        "; expected a list of a program and its arguments, which no shell reads");
+  const config::TextRule rule{"a text without a null character",
+                              [](std::string_view text) { return !text.contains('\0'); }, true};
+  into.notify.clear();
+  for (const config::Value& word : *words)
+    into.notify.push_back(config::read_text(word, rule, place).value_or("?"));
+  if (!into.notify.empty() && into.notify.front().empty()) place.refuse("names no program");
+}
+
+void add_notify_key(Keys& keys) {
+  config::KeyInfo info{
+      "notify",
+      "A program and its arguments. Under `serve`, it gets a text on its standard input for new "
+      "alarms, and when a job needs attention or recovers. `signet notify` sends a trial message.",
+      R"(["curl", "-fsS", "--data-binary", "@-", "https://ntfy.sh/TOPIC"])"};
+  info.type = "list of texts";
+  info.allowed = "any texts";
+  keys.custom({info, read_notify, [](const CoordinatorConfig& c) {
+                 return c.notify.empty() ? "" : config::toml_texts(c.notify);
+               }});
+}
+
 Keys make_keys() {
   Keys keys("Configuration of a Signet coordinator. The job file defines the training.",
             "`signet-coordinator sample-config` shows every key",
@@ -111,6 +138,7 @@ Keys make_keys() {
        "mqtts:// uses TLS.",
        "\"mqtt://signet:password@homeassistant.local:1883\""},
       mqtt_rule(), [](auto& c) -> auto& { return c.mqtt; });
+  add_notify_key(keys);
   keys.text({"data.path",
              "Folder of the test data. Without it, only a job with evaluate.holdout is evaluated.",
              "\"/usr/share/datasets/fashion-mnist\""},

@@ -33,6 +33,7 @@ struct CoordinatorConfig {
   std::string page = "http://127.0.0.1:7380";    ///< address for browsers; "": none
   std::string mqtt = {};                         ///< address of the MQTT broker; "": none
   std::size_t keep_runs = 0;                     ///< of each job, under `serve`; 0: all
+  std::vector<std::string> notify = {};          ///< a program and its arguments; empty: none
 
   bool operator==(const CoordinatorConfig&) const = default;
 };

@@ -46,6 +46,7 @@ void each_field(Is<AlarmSilence> auto& silence, auto&& visit) {
   visit("cause", silence.cause);
   visit("job", silence.job);
   visit("reason", silence.reason);
+  visit.later("remedy", silence.remedy);
 }
 
 void each_field(Is<AlarmAnswer> auto& a, auto&& visit) {
@@ -63,6 +64,9 @@ void each_field(Is<AlarmAnswer> auto& a, auto&& visit) {
   visit("state", a.state);
   visit("confirm", a.confirm);
   visit("dismiss", a.dismiss);
+  visit.later("leave_out", a.leave_out);
+  visit.later("confirms_as", a.confirms_as);
+  visit.later("refusal", a.refusal);
 }
 
 void each_field(Is<BoardAlarmsAnswer> auto& board, auto&& visit) {
@@ -73,6 +77,8 @@ void each_field(Is<BoardAlarmsAnswer> auto& board, auto&& visit) {
   visit("unanswered", board.unanswered);
   visit("first_day", board.first_day);
   visit("hours", board.hours);
+  visit.later("older", board.older);
+  visit.later("leave_out", board.leave_out);
 }
 
 void each_field(Is<MarkAnswer> auto& mark, auto&& visit) {
@@ -89,6 +95,16 @@ void each_field(Is<MarkAnswer> auto& mark, auto&& visit) {
 void each_field(Is<MarksAnswer> auto& answer, auto&& visit) {
   visit("incomplete", answer.incomplete);
   visit("connected", answer.connected);
+  visit.later("damaged_file", answer.damaged_file);
+}
+
+void each_field(Is<NotifyQuestion> auto& q, auto&& visit) {
+  visit.later("trial", q.sends_trial);
+}
+
+void each_field(Is<NotifyAnswer> auto& answer, auto&& visit) {
+  visit("waiting", answer.is_waiting);
+  visit("problem", answer.problem);
 }
 
 template <typename Value>
@@ -169,7 +185,7 @@ Result<Mark> mark_of(const MarkOrder& order) {
 }
 
 std::string alarm_request_text(const AlarmRequest& request) {
-  constexpr std::array kAsks{"alarms", "marks", "label"};
+  constexpr std::array kAsks{"alarms", "marks", "label", "notify"};
   const Json head{{"version", kControlProtocol}, {"ask", kAsks.at(request.index())}};
   return print_json(std::visit(
       [&head](const auto& one) { return alarm_protocol_detail::object_of(one, head); }, request));
@@ -183,6 +199,7 @@ std::optional<Result<AlarmRequest>> read_alarm_request(std::string_view question
   if (ask == "alarms") return read_request_of<AlarmsQuestion>(json);
   if (ask == "marks") return read_request_of<MarksQuestion>(json);
   if (ask == "label") return read_request_of<MarkOrder>(json);
+  if (ask == "notify") return read_request_of<NotifyQuestion>(json);
   return std::nullopt;
 }
 
@@ -232,6 +249,19 @@ Result<MarksAnswer> read_marks_answer(std::string_view answer) {
   if (!read_object(*json, marks).empty() || !read_array(*json, "marks", marks.marks))
     return no_answer("a mark is wrong");
   return marks;
+}
+
+std::string notify_answer(const NotifyAnswer& answer) {
+  return enveloped("answer", alarm_protocol_detail::object_of(answer));
+}
+
+Result<NotifyAnswer> read_notify_answer(std::string_view answer) {
+  const auto json = open_answer(answer);
+  if (!json) return json.error();
+  NotifyAnswer state;
+  if (const std::string wrong = alarm_protocol_detail::read_object(*json, state); !wrong.empty())
+    return no_answer("\"" + wrong + "\" is missing or wrong");
+  return state;
 }
 
 std::string marks_json(const MarksAnswer& answer) {

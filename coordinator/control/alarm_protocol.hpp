@@ -3,6 +3,7 @@
 //   {"version": 1, "ask": "marks", "board": "east"}
 //   {"version": 1, "ask": "label", "board": "east", "from": "2026-03-04 14:05", "to": "",
 //    "class": "clog", "group": "", "job": "", "withdraw": false}              answered with {}
+//   {"version": 1, "ask": "notify", "trial": true}
 #pragma once
 
 #include <optional>
@@ -30,7 +31,16 @@ struct MarkOrder {
 /// Fails like checked_line(), and with Malformed for a name that no message can hold.
 Result<Mark> mark_of(const MarkOrder& order);
 
-using AlarmRequest = std::variant<AlarmsQuestion, MarksQuestion, MarkOrder>;
+struct NotifyQuestion {
+  bool sends_trial = false;
+};
+
+struct NotifyAnswer {
+  bool is_waiting = false;   ///< a message has not been delivered yet
+  std::string problem = {};  ///< why the last attempt has failed
+};
+
+using AlarmRequest = std::variant<AlarmsQuestion, MarksQuestion, MarkOrder, NotifyQuestion>;
 
 std::string alarm_request_text(const AlarmRequest& request);
 /// Returns nothing if the text is no such request. Fails with Malformed if it is invalid.
@@ -38,9 +48,11 @@ std::optional<Result<AlarmRequest>> read_alarm_request(std::string_view question
 
 std::string alarms_answer(const AlarmsAnswer& answer);
 std::string marks_answer(const MarksAnswer& answer);
+std::string notify_answer(const NotifyAnswer& answer);
 // For clients. They fail like read_status().
 Result<AlarmsAnswer> read_alarms(std::string_view answer);
 Result<MarksAnswer> read_marks_answer(std::string_view answer);
+Result<NotifyAnswer> read_notify_answer(std::string_view answer);
 
 /// An element of "boards".
 Json board_alarms_json(const BoardAlarmsAnswer& board);

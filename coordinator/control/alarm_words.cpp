@@ -34,18 +34,13 @@ std::vector<Share> shares_in(std::span<const BoardModelsAnswer> boards, const st
 
 }  // namespace alarm_words_detail
 
-std::string alarms_text(const std::string& board, const ClassAlarms& alarms) {
-  const std::string age = alarms.newest_age_days == 0
-                              ? "on the last day"
-                              : counted(alarms.newest_age_days, "day") + " before its end";
-  return quoted_text(alarms.name) + " on " + quoted_text(board) + " (" +
-         std::to_string(alarms.days) + " of the last " + counted(kAlarmDays, "day") +
-         " of its log, the newest " + age + ")";
+std::string alarms_text(const std::string& board, const std::string& kind, std::uint32_t count) {
+  return quoted_text(kind) + " on " + quoted_text(board) + " (" + counted(count, "alarm") + ")";
 }
 
 std::string last_week_text(std::span<const BoardModelsAnswer> boards, const std::string& job) {
   constexpr std::size_t kNamedMax = 4;
-  const auto share_of = [](const AlarmReport& report) { return report.unanswered_in_1000; };
+  const auto share_of = [](const ModelAlarms& report) { return report.unanswered_in_1000; };
   std::vector<std::string> texts;
   for (const auto& [in_1000, board] : alarm_words_detail::shares_in(boards, job, share_of))
     texts.push_back(std::to_string(in_1000 / 10) + "." + std::to_string(in_1000 % 10) +
@@ -58,7 +53,7 @@ std::string last_week_text(std::span<const BoardModelsAnswer> boards, const std:
 
 std::string left_out_text(std::span<const BoardModelsAnswer> boards, const std::string& job) {
   constexpr std::size_t kNamedMax = 8;
-  const auto share_of = [](const AlarmReport& report) { return report.left_out_percent; };
+  const auto share_of = [](const ModelAlarms& report) { return report.left_out_percent; };
   std::vector<std::string> texts;
   for (const auto& [percent, board] : alarm_words_detail::shares_in(boards, job, share_of))
     if (percent > 0) texts.push_back(std::to_string(percent) + " % on " + quoted_text(*board));

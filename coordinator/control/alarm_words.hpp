@@ -8,11 +8,8 @@
 
 namespace signet {
 
-/// The command that lists a board's unanswered alarms and its periods.
-inline constexpr const char* kListAlarms = "sudo signet-agent label";
-
-/// Such as "'clog' on 'west' (3 of the last 7 days of its log, the newest on the last day)".
-std::string alarms_text(const std::string& board, const ClassAlarms& alarms);
+/// Such as "'clog' on 'west' (3 alarms)". `kind` is an alarm_kind().
+std::string alarms_text(const std::string& board, const std::string& kind, std::uint32_t count);
 
 /// A clause with each board's AlarmReport::unanswered_in_1000, the largest first; "" if no board
 /// has reported one for this job.

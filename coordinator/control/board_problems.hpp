@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "coordinator/control/alarm_silences.hpp"
 #include "coordinator/control/job_health.hpp"
 
 namespace signet {
@@ -15,6 +16,8 @@ struct Affected {
   std::string detail = {};               ///< of the first board that has one
   std::vector<std::string> urgent = {};  ///< those for which the owner has to act
   bool is_of_trainers = false;           ///< their trainers have data that are not finite
+  /// Of Problem::AlarmsUnknown: each cause that needs action, and its boards.
+  std::vector<std::pair<AlarmSilence, std::vector<std::string>>> silences = {};
 };
 
 /// The problems of a job's boards, and of other boards that use its models.

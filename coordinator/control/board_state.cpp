@@ -8,6 +8,8 @@
 namespace signet {
 namespace board_state_detail {
 
+constexpr const char* kNotInRun = "not in this run";
+
 std::string with_spaces(std::string word) {
   std::ranges::replace(word, '_', ' ');
   return word;
@@ -32,7 +34,7 @@ BoardCondition attendance(const AgentAnswer& agent) {
   if (!found.took_part()) return {absence_text(found.absence), Mood::Wait};
   const bool was_in = agent.findings.samples > 0 || agent.votes > 0 || agent.holdout_samples > 0 ||
                       agent.state == AgentState::Left;
-  return {was_in ? "took part" : "not in this run"};
+  return {was_in ? "took part" : kNotInRun};
 }
 
 Mood mood_of(AgentState state) {
@@ -48,6 +50,7 @@ BoardCondition condition_of(Problem problem) {
   if (problem == Problem::Reconnecting) return {to_string(problem), Mood::Off};
   if (problem == Problem::NotArrived) return {"model not received", Mood::Wait};
   if (problem == Problem::Inaccurate) return {"worse than the trivial answer", Mood::Wait};
+  if (problem == Problem::AlarmsUnknown) return {"alarms may be missed", Mood::Wait};
   if (problem == Problem::OnlyAlarms) return {"only rows with alarms", Mood::Wait};
   return {board_state_detail::with_spaces(to_string(problem)),
           problem == Problem::Failed ? Mood::Bad : Mood::Wait};
@@ -72,8 +75,15 @@ BoardCondition condition_in_run(const AgentAnswer& agent, const StatusAnswer& st
   if (agent.state == AgentState::Lost && !agent.heard_s && status.awaits_reconnections)
     return condition_of(Problem::Reconnecting);
   if (agent.state == AgentState::Lost) return condition_of(Problem::Absent);
-  if (agent.state == AgentState::Absent) return {"not in this run"};
+  if (agent.state == AgentState::Absent && status.state == RunStatus::Waiting)
+    return condition_while_away(agent.name, status);
+  if (agent.state == AgentState::Absent) return {kNotInRun};
   return {with_spaces(agent.shown_state()), mood_of(agent.state)};
+}
+
+bool was_no_part_of_run(const AgentAnswer& agent, const StatusAnswer& status) {
+  using namespace board_state_detail;
+  return !trains(status) && condition_in_run(agent, status).text == kNotInRun;
 }
 
 std::vector<JobProblem> problems_in_run(const StatusAnswer& status,

@@ -36,6 +36,9 @@ BoardCondition condition_while_away(const std::string& board, const StatusAnswer
 /// The board's part in the run of `status`. After the last round, that is its attendance.
 BoardCondition condition_in_run(const AgentAnswer& agent, const StatusAnswer& status);
 
+/// True if the run is over and has never expected the board, which may have joined later.
+bool was_no_part_of_run(const AgentAnswer& agent, const StatusAnswer& status);
+
 /// The problems of boards that have a remedy, while the run of `status` trains: those in the health
 /// of its job, and the loss of boards that this job does not know yet.
 std::vector<JobProblem> problems_in_run(const StatusAnswer& status,

@@ -124,10 +124,11 @@ void each_recall_field(Answer& a, Visit&& visit) {
 }
 
 template <typename Answer, typename Visit>
-void each_class_alarms_field(Answer& a, Visit&& visit) {
+void each_alarm_count_field(Answer& a, Visit&& visit) {
   visit("name", a.name);
   visit("days", a.days);
   visit("newest_age_days", a.newest_age_days);
+  visit.later("count", a.count);
 }
 
 template <typename Answer, typename Visit>

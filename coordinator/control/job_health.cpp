@@ -82,6 +82,7 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                         true,
                         "Free some space on the coordinator's disk, and check that its folder can "
                         "be written. It tries again by itself."});
+  if (!facts.notify_problem.empty()) problems.push_back(problem_of_notify(facts.notify_problem));
   const std::string open_run = open_run_of(facts, name, waiting);
   const JobSchedule schedule = facts.deployments.schedule(name);
   if (schedule.is_overdue(facts.time) && open_run.empty() && !rollback.suspends_age())
@@ -94,7 +95,12 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                         {},
                         true,
                         remedy_for_alike_classes(job.last.classes.label)});
-  if (!open_run.empty()) refer_to_open_run(open_run, problems);
+  const auto spent = boards.find(Problem::SpentBudget);
+  if (spent != boards.end() && !spent->second.urgent.empty())
+    replace_advice_to_train("", problems);
+  else if (!open_run.empty())
+    replace_advice_to_train("Wait for the result of run " + open_run + ", which has begun.",
+                            problems);
   return problems;
 }
 
@@ -114,6 +120,21 @@ std::vector<std::string> missing_boards(const JobHealth& health) {
   std::ranges::sort(boards);
   boards.resize(std::min(boards.size(), kAwaitedNamesMax));
   return boards;
+}
+
+/// A board that has joined after the last run uses the model, but no run waits for it yet.
+std::string connected_text(const HealthFacts& facts, const std::string& name) {
+  const JobHistory& job = facts.deployments.history(name);
+  const auto users = std::ranges::count_if(facts.connections.by_name(), [&](const auto& one) {
+    const BoardModel* model = facts.deployments.model_of(name, one.first);
+    return !job.boards.contains(one.first) && one.second.is_connected(facts.now) &&
+           model != nullptr && model->run != RunId{};
+  });
+  std::string text = counted(job.boards.size(), "board") + " connected";
+  if (users > 0)
+    text += ", and " + std::to_string(users) + " more that only " + (users == 1 ? "uses" : "use") +
+            " the model";
+  return text;
 }
 
 JobHealth health_of(const HealthFacts& facts, const std::string& name, const RunResult* waiting) {
@@ -146,7 +167,7 @@ JobHealth health_of(const HealthFacts& facts, const std::string& name, const Run
       health.text += "; " + problem.text;
   health.missing = missing_boards(health);
   if (health.healthy && job.has_trained() && health.missing.empty())
-    health.text += "; " + counted(health.boards, "board") + " connected";
+    health.text += "; " + connected_text(facts, name);
   health.absent = first_boards(health, Problem::NotInLastRun);
   health.odd = first_boards(health, Problem::OddData);
   health.stale = first_boards(health, Problem::NoNewData);

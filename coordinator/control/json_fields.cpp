@@ -130,15 +130,28 @@ bool from_json_value(const Json& json, ClassMistakes& value) {
 
 Json to_json_value(const std::optional<AlarmReport>& report) {
   if (!report) return nullptr;
-  Json classes = Json::array();
-  for (const ClassAlarms& one : report->classes)
-    each_class_alarms_field(one, FieldWriter{classes.emplace_back(Json::object())});
   return {{"left_out_percent", report->left_out_percent},
-          {"classes", std::move(classes)},
           {"unanswered_in_1000", to_json_value(report->unanswered_in_1000)}};
 }
 
 bool from_json_value(const Json& json, AlarmReport& value) {
+  FieldReader reader{json, ""};
+  reader("left_out_percent", value.left_out_percent);
+  reader.later("unanswered_in_1000", value.unanswered_in_1000);
+  return reader.wrong.empty();
+}
+
+Json to_json_value(const std::optional<ModelAlarms>& alarms) {
+  if (!alarms) return nullptr;
+  Json classes = Json::array();
+  for (const AlarmCount& one : alarms->classes)
+    each_alarm_count_field(one, FieldWriter{classes.emplace_back(Json::object())});
+  return {{"left_out_percent", to_json_value(alarms->left_out_percent)},
+          {"classes", std::move(classes)},
+          {"unanswered_in_1000", to_json_value(alarms->unanswered_in_1000)}};
+}
+
+bool from_json_value(const Json& json, ModelAlarms& value) {
   FieldReader reader{json, ""};
   reader("left_out_percent", value.left_out_percent);
   reader("classes", value.classes);
@@ -146,9 +159,9 @@ bool from_json_value(const Json& json, AlarmReport& value) {
   return reader.wrong.empty();
 }
 
-bool from_json_value(const Json& json, ClassAlarms& value) {
+bool from_json_value(const Json& json, AlarmCount& value) {
   FieldReader reader{json, ""};
-  each_class_alarms_field(value, reader);
+  each_alarm_count_field(value, reader);
   return reader.wrong.empty();
 }
 

@@ -11,6 +11,7 @@
 
 #include "coordinator/control/answers.hpp"
 #include "coordinator/control/fields.hpp"
+#include "coordinator/control/model_alarms.hpp"
 #include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/base/json.hpp"
 #include "core/base/mistakes.hpp"
@@ -39,7 +40,9 @@ Json to_json_value(const Quality& quality);
 bool from_json_value(const Json& json, Quality& value);
 Json to_json_value(const std::optional<AlarmReport>& report);
 bool from_json_value(const Json& json, AlarmReport& value);
-bool from_json_value(const Json& json, ClassAlarms& value);
+Json to_json_value(const std::optional<ModelAlarms>& alarms);
+bool from_json_value(const Json& json, ModelAlarms& value);
+bool from_json_value(const Json& json, AlarmCount& value);
 
 /// null if unknown.
 template <typename T>

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "coordinator/control/envelope.hpp"
+#include "coordinator/control/fields.hpp"
 #include "coordinator/control/protocol.hpp"
 #include "coordinator/control/remedies.hpp"
 #include "coordinator/deployment/plan.hpp"
@@ -41,6 +42,7 @@ void each_model_field(Model& m, Visit&& visit) {
   visit.later("is_of_faults", m.is_of_faults);
   visit.later("check", m.check);
   visit.later("command", m.command);
+  visit.later("is_watched", m.is_watched);
 }
 
 template <typename Board, typename Visit>
@@ -50,6 +52,7 @@ void each_board_field(Board& b, Visit&& visit) {
   visit("heard", b.heard);
   visit("connected", b.connected);
   visit.later("retired_jobs", b.retired_jobs);
+  each_budget_field(b.budget, visit);
 }
 
 Json list_of(std::span<const BoardModelsAnswer> boards) {
@@ -97,7 +100,8 @@ ModelAnswer in_use(const BoardModel& model) {
   answer.live_trivial_error = model.live_trivial_error;
   answer.live_forecasts = model.live_forecasts;
   answer.left_out_percent = model.left_out_percent;
-  answer.alarms = model.alarms;
+  if (const auto& report = model.alarms)
+    answer.alarms = {report->left_out_percent, {}, report->unanswered_in_1000};
   return answer;
 }
 
@@ -152,6 +156,7 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
   const BoardRecord known = found == boards.end() ? BoardRecord() : found->second;
   BoardModelsAnswer answer{board, known.software};
   if (known.heard != 0) answer.heard = known.heard;
+  answer.budget = known.budget;
   std::map<std::string, ModelAnswer> jobs;
   for (const BoardModel& model : known.models) {
     if (model.run != RunId{}) {
@@ -184,6 +189,25 @@ BoardModelsAnswer answer_models(const Deployments& deployments, const std::strin
     set_unanswered(known.support, jobs[""]);
   for (auto& [job, model] : jobs) answer.models.push_back(std::move(model));
   return answer;
+}
+
+void add_alarms(const AlarmBook& book, std::int64_t now, BoardModelsAnswer& board) {
+  constexpr std::int64_t kDayS = 86'400;
+  for (ModelAnswer& model : board.models) {
+    if (const auto watch = book.watches.find(model.job); watch != book.watches.end()) {
+      const AlarmWatch state = watch->second.state;
+      model.is_watched = state == AlarmWatch::Running || state == AlarmWatch::CannotSave;
+      model.alarms_unknown = !model.is_watched;
+    }
+    const auto unanswered = book.unanswered.find(model.job);
+    if (unanswered == book.unanswered.end()) continue;
+    ModelAlarms& alarms = model.alarms ? *model.alarms : model.alarms.emplace();
+    for (const UnansweredAlarms& one : unanswered->second) {
+      const std::int64_t age_days = std::max<std::int64_t>(0, now - one.newest_s) / kDayS;
+      alarms.classes.push_back(
+          {one.kind, one.days, static_cast<std::uint32_t>(age_days), one.count});
+    }
+  }
 }
 
 std::vector<Problem> problems_of(const ModelAnswer& model) {

@@ -7,7 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "coordinator/control/model_alarms.hpp"
 #include "coordinator/control/run_list.hpp"
+#include "coordinator/deployment/alarm_book.hpp"
 #include "coordinator/deployment/deployments.hpp"
 #include "core/base/result.hpp"
 
@@ -32,12 +34,15 @@ struct ModelAnswer {
   std::uint64_t declines = 0;              ///< offers that it has declined in a row
   bool loses_to_trivial = false;           ///< on the board's held-out samples
   bool is_rollback = false;                ///< the newest offer is a deployed earlier run
-  std::optional<AlarmReport> alarms = {};  ///< see BoardModel
-  bool alarms_unknown = false;  ///< the job has periods, but the board does not report its alarms
+  std::optional<ModelAlarms> alarms = {};  ///< none without a report and unanswered alarms
+  bool alarms_unknown = false;  ///< the job has alarms, but the board does not report them
   bool is_of_faults = false;    ///< see Quality; name_runs() sets it
   OfferCheck check = {};        ///< of the newest offer
   std::string command = {};     ///< the order that accepts the rows which it leaves out
+  bool is_watched = false;      ///< the board reports the alarms of this model
 
+  /// Such a board holds out no marked rows.
+  bool has_alarm_report() const { return alarms && alarms->left_out_percent; }
   bool operator==(const ModelAnswer&) const = default;
 };
 
@@ -48,6 +53,7 @@ struct BoardModelsAnswer {
   bool connected = false;
   std::vector<ModelAnswer> models = {};        ///< sorted by job
   std::vector<std::string> retired_jobs = {};  ///< whose models it still has
+  BoardBudget budget = {};
 
   bool operator==(const BoardModelsAnswer&) const = default;
 };
@@ -61,6 +67,8 @@ struct ModelsAnswer {
 /// The jobs that are offered to a board or that it has a model of, except retired ones. Does not
 /// set `connected`.
 BoardModelsAnswer answer_models(const Deployments& deployments, const std::string& board);
+/// Adds what the board's book says of each job. `now` is in seconds since 1970.
+void add_alarms(const AlarmBook& book, std::int64_t now, BoardModelsAnswer& board);
 /// The problems that the entry shows by itself.
 std::vector<Problem> problems_of(const ModelAnswer& model);
 /// False if one of those problems is only a remark, because the owner could do nothing about it.

@@ -65,7 +65,7 @@ std::string answer_question(std::string_view question, const std::function<Statu
   return error_answer("unknown question " + quoted_text(ask) +
                       "; allowed: status, agents, rounds, page, token, tokens, withdraw, revoke, "
                       "rename, runs, upload, file, start, stop, resume, models, deploy, forget, "
-                      "retire, alarms, marks, label");
+                      "retire, alarms, marks, label, notify");
 }
 
 std::string status_json(const StatusAnswer& status, AnswerOf source) {

@@ -4,11 +4,11 @@
 #include <set>
 #include <utility>
 
-#include "coordinator/control/alarm_words.hpp"
 #include "coordinator/control/words.hpp"
 #include "coordinator/deployment/plan.hpp"
 #include "coordinator/deployment/task_label.hpp"
 #include "coordinator/deployment/withholding.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
@@ -215,6 +215,18 @@ Words of_no_model(const Affected& affected, const std::string& job,
   return {cause, "Put the last good model into use with", command_of(remedy->order)};
 }
 
+Words of_silences(const Affected& affected) {
+  Words words{"alarms are not reported by " + names_text(affected.boards, kBoardsNamed)};
+  std::vector<std::string> causes;
+  for (const auto& [silence, boards] : affected.silences) {
+    const std::string names = names_text(boards, kBoardsNamed);
+    causes.push_back(names + in_brackets(silence.reason));
+    words.remedy += (words.remedy.empty() ? "For " : " For ") + names + ", " + silence.remedy + ".";
+  }
+  if (!causes.empty()) words.cause = "alarms may be missed on " + list_text(causes, causes.size());
+  return words;
+}
+
 Words of_boards(Problem kind, const Affected& affected, const std::string& name,
                 const Deployments& deployments) {
   const JobHistory& job = deployments.history(name);
@@ -246,16 +258,23 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
                   " in agent.toml, and correct what this finds",
               kDoctor};
     case Problem::OnlyAlarms:
-      return {
-          "unanswered alarms leave no normal rows: " + names,
-          "Confirm or dismiss the alarms, then start the job again. " + on + "they are listed by",
-          kListAlarms};
+      return {"unanswered alarms leave no normal rows: " + names,
+              "Confirm or dismiss the alarms, then start the job again. If none is listed, the "
+              "model flags single rows, so mark some healthy days as normal with `signet label`. "
+              "The alarms are listed by",
+              "signet alarms"};
     case Problem::ShrunkenLog:
       return of_shrunken("a shrunken log: " + names + in_brackets(affected.detail), affected, job);
     case Problem::TooSlow:
       return {"too slow: " + names,
               "Set " + affected.detail + " in the job, so that runs wait for " + names + "."};
     case Problem::Paused: return of_paused(affected, job);
+    case Problem::SpentBudget:
+      return {"the privacy budget is spent: " + names,
+              on + "raise privacy.epsilon_max in agent.toml and restart the agent, if the people "
+                   "behind the data agree. Otherwise the boards keep their models, and you can end "
+                   "the job with",
+              "signet retire" + arguments({name})};
     case Problem::MissesRuns:
       return {"off for every run of a week: " + names,
               "Keep " + names + " on during the runs, or move the job's timer."};
@@ -271,11 +290,16 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
               on + "restart the program that writes the log."};
     case Problem::UnansweredAlarms:
       return {"unanswered alarms: " + affected.detail,
-              "Confirm or dismiss the alarms with the commands of `signet alarms`; the next run "
-              "takes the answers into account. " +
-                  on + "they are also listed by",
-              kListAlarms};
-    case Problem::AlarmsUnknown: return {"alarms are not reported by " + names};
+              "Confirm or dismiss the alarms; the next run learns the answers. They are listed "
+              "with their commands by",
+              "signet alarms"};
+    case Problem::LostMarks:
+      return {"marks may be lost: " + names,
+              "Their file was damaged. A board sends back the marks that it has, but those that "
+              "were waiting are lost. Make them again, and then delete " +
+                  affected.detail + ". The other marks are listed by",
+              "signet label " + name_word(affected.boards.front())};
+    case Problem::AlarmsUnknown: return of_silences(affected);
     case Problem::LastingAnomaly: return of_lasting_anomaly(affected, name, deployments);
     case Problem::SharedKey:
       return {"two boards use one key: " + names, "Let the copy join again, with a token from",
@@ -295,6 +319,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::WaitsForBoards:
     case Problem::AlikeClasses:
     case Problem::Overdue:
+    case Problem::CannotNotify:
     case Problem::CannotSave: break;
   }
   return {to_string(kind)};
@@ -329,7 +354,7 @@ std::string remedy_for_missed_fault(const JobHistory& job) {
   return cause +
          (takes_labels_from_periods(job.last.classes.label)
               ? "does a period with wrong times, or without an end. Check and mark them "
-                "with `sudo signet-agent label` on the boards, and start the job again."
+                "with `signet label`, and start the job again."
               : "do wrong labels. Correct the labels in all logs, and start the job again.");
 }
 
@@ -346,13 +371,16 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobHisto
   std::set<std::string> unmeasured;
   for (const LostClass& one : why.lost) {
     if (may_return(one.earlier, job)) continue;
+    if (lacks_test_data(one.earlier, job))
+      return accept("Start the job again with --data, which names the folder of the test data.",
+                    "To use this model without a test,");
     const std::vector<std::string> boards = unmeasured_boards(one.earlier, job);
     if (job.last.is_of_faults() && is_measured(one.earlier.name, job))
       return accept(remedy_for_missed_fault(job), "To use this model anyway,");
     if (boards.empty() && takes_labels_from_periods(job.last.classes.label))
       return accept(
           "A corrected label has this effect. If you have corrected none, check the periods with "
-          "`sudo signet-agent label` on the class's board.",
+          "`signet label BOARD` for the class's board.",
           "If you have,");
     if (boards.empty()) return accept("Put the rows of the class back on its board.", "Otherwise,");
     unmeasured.insert(boards.begin(), boards.end());
@@ -362,7 +390,7 @@ Words of_withheld(const std::string& run, const Withholding& why, const JobHisto
                        names_text({unmeasured.begin(), unmeasured.end()}, kBoardsNamed) +
                        " train until the run has ended."};
   if (!why.ahead.empty())
-    return accept("This follows a restored backup.",
+    return accept("This follows a restored backup, or damage to signet.deployments.",
                   "Check that no board or class is lacking, then");
   if (why.loss_has_risen)
     return {cause, "Check the boards' data and the job's learning rate, then start the job again."};
@@ -382,13 +410,13 @@ Words of_failed_without_faults(const RunResult& run, const JobHistory& job, std:
   cause += " (there is no fault to learn)";
   const std::string why = the_reason(run.ended);
   if (job.deployed == 0)
-    return {cause,
-            why + "On the board with the fault, correct what this names, and start the job again",
-            "sudo signet-agent label"};
+    return {cause, why +
+                       "Check with `signet label BOARD` that the board has taken the mark, and "
+                       "start the job again."};
   return {
       cause,
       why +
-          "Check the periods with `sudo signet-agent label` on the boards that have had faults. "
+          "Check the marks with `signet label BOARD` for the boards that have had faults. "
           "Restore or correct them, and start the job again. If no fault is left, the boards keep "
           "their models, and you can end the job with",
       "signet retire" + arguments({run.job})};
@@ -513,15 +541,22 @@ JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s, bool awa
   return problem;
 }
 
-void refer_to_open_run(const std::string& id, std::vector<JobProblem>& problems) {
-  bool has_referred = false;
+void replace_advice_to_train(std::string advice, std::vector<JobProblem>& problems) {
   for (JobProblem& problem : problems) {
     const bool needs_run = problem.kind == Problem::BadRun || problem.kind == Problem::Inaccurate;
     if (!needs_run || problem.remedy.empty()) continue;
-    problem.remedy = has_referred ? "" : "Wait for the result of run " + id + ", which has begun.";
+    problem.remedy = std::exchange(advice, "");
     problem.command.clear();
-    has_referred = true;
   }
+}
+
+JobProblem problem_of_notify(const std::string& reason) {
+  return {.kind = Problem::CannotNotify,
+          .text = "a notification was not delivered (" + reason + ")",
+          .remedy =
+              "Check the key `notify` and the network. The coordinator keeps trying, and "
+              "does so at once with",
+          .command = "signet notify"};
 }
 
 JobProblem problem_of_timer(std::int64_t silence_s) {

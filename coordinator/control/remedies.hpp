@@ -32,8 +32,11 @@ JobProblem problem_of_run(const JudgedRun& judged, const RunResult& run,
 /// at first, because even connected boards take a while to join.
 JobProblem problem_of_wait(const RunResult& run, std::int64_t waited_s, bool awaits_returns);
 
-/// Replaces the remedies that lead to a new run, because the run with this `id` is one.
-void refer_to_open_run(const std::string& id, std::vector<JobProblem>& problems);
+/// Drops the remedies that lead to a new run, and gives the first of these problems `advice`.
+void replace_advice_to_train(std::string advice, std::vector<JobProblem>& problems);
+
+/// The problem of each job while the program of `notify` fails for this reason.
+JobProblem problem_of_notify(const std::string& reason);
 
 /// The problem of a job that has begun no run for `silence_s`, which is too long.
 JobProblem problem_of_timer(std::int64_t silence_s);

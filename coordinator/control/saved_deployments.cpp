@@ -12,7 +12,9 @@
 namespace signet {
 namespace saved_deployments_detail {
 
-constexpr std::uint64_t kVersion = 3;
+constexpr std::uint64_t kVersion = 4;
+/// Version 4 lacks the boards' own counts of alarms, which are not read any more.
+constexpr std::uint64_t kVersionOfHistories = 3;
 
 template <typename Offer, typename Visit>
 void each_offer_field(Offer& o, Visit&& visit) {
@@ -84,6 +86,7 @@ void each_field(Either<FinishedRun> auto& r, auto& visit) {
   visit.later("unmeasured", r.classes.unmeasured);
   visit.later("normal_class", r.normal_class);
   visit.later("compares_losses", r.compares_losses);
+  visit.later("epsilon", r.epsilon);
   each_loss_field(r.losses, visit);
 }
 
@@ -263,7 +266,6 @@ Json json_of(const std::string& name, const BoardRecord& board) {
             {"models", std::move(models)}};
   if (!board.declines.empty()) json["declines"] = board.declines;
   if (board.is_far) json["is_far"] = true;
-  if (board.knows_alarms) json["knows_alarms"] = true;
   if (board.budget.limit) each_budget_field(board.budget, FieldWriter{json});
   return json;
 }
@@ -295,7 +297,6 @@ bool read_board(const Json& json, DeploymentRecord& record) {
   reader("support", support);
   reader.later("declines", board.declines);
   reader.later("is_far", board.is_far);
-  reader.later("knows_alarms", board.knows_alarms);
   each_budget_field(board.budget, reader);
   board.support = static_cast<ModelSupport>(support);
   if (!reader.wrong.empty() ||
@@ -345,8 +346,8 @@ Result<DeploymentRecord> read_deployments(std::string_view text) {
   reader("version", version);
   if (version > saved_deployments_detail::kVersion)
     return Error{ErrorKind::Mismatch, "was written by a later release; update Signet"};
-  const bool is_current =
-      version == saved_deployments_detail::kVersion || upgrade_deployments(json, version);
+  const bool is_current = version >= saved_deployments_detail::kVersionOfHistories ||
+                          upgrade_deployments(json, version);
   reader("last_id", record.last_id);
   reader.later("revocations", record.revocations);
   const bool whole =

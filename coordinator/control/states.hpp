@@ -118,6 +118,7 @@ enum class Problem {
   BadRun,          ///< the last run has failed, is withheld or declined, or gave no useful model
   WaitsForBoards,  ///< the first run has not begun
   CannotSave,      ///< the coordinator cannot write its files
+  CannotNotify,    ///< the program of `notify` has failed
   Overdue,         ///< no run has begun for longer than the owner expects
   Failed,          ///< the board could not take a model
   Absent,          ///< it is not connected
@@ -129,6 +130,7 @@ enum class Problem {
   ShrunkenLog,
   TooSlow,
   Paused,
+  SpentBudget,   ///< its privacy budget allows few votes or none
   MissesRuns,    ///< it was off for each run of a week
   NotInLastRun,  ///< any of them, or it was off
   NotInModel,    ///< the job needs all its boards, but its model was offered without this one
@@ -138,18 +140,20 @@ enum class Problem {
   SlowRows,  ///< the job leaves out many of its rows
   NoNewData,
   UnansweredAlarms,
+  LostMarks,  ///< the coordinator's file of its marks was damaged
   LastingAnomaly,
   SharedKey,
   NoModel,
   NotArrived,     ///< it is connected, and has not answered an offer for long
   Declined,       ///< it has declined several models in a row
   Inaccurate,     ///< the trivial answer is clearly better than the model in use
-  AlarmsUnknown,  ///< its job has periods, but it sends no AlarmReport
+  AlarmsUnknown,  ///< it cannot watch its machine, or its privacy forbids reports
 };
 inline constexpr std::array kProblemWords{"",
                                           "bad_run",
                                           "waits_for_boards",
                                           "cannot_save",
+                                          "cannot_notify",
                                           "overdue",
                                           "failed",
                                           "absent",
@@ -160,6 +164,7 @@ inline constexpr std::array kProblemWords{"",
                                           "shrunken_log",
                                           "too_slow",
                                           "paused",
+                                          "spent_budget",
                                           "misses_runs",
                                           "not_in_last_run",
                                           "not_in_model",
@@ -169,6 +174,7 @@ inline constexpr std::array kProblemWords{"",
                                           "slow_rows",
                                           "no_new_data",
                                           "unanswered_alarms",
+                                          "lost_marks",
                                           "lasting_anomaly",
                                           "shared_key",
                                           "no_model",

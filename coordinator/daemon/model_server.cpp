@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "coordinator/control/saved_deployments.hpp"
@@ -18,6 +19,7 @@
 #include "core/platform/files/disk_use.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
+#include "core/platform/wall_clock.hpp"
 
 namespace signet {
 namespace model_server_detail {
@@ -28,6 +30,25 @@ constexpr Duration kContactsEvery = std::chrono::hours(1);
 
 std::int64_t unix_time_of(Instant then, Instant now) {
   return unix_time() - std::chrono::duration_cast<std::chrono::seconds>(now - then).count();
+}
+
+/// The jobs' schedules have a copy, because no run and no board could restore them.
+constexpr const char* kSchedulesFile = "signet.schedules";
+
+DeploymentRecord saved_schedules(const std::string& folder) {
+  const auto text = read_file(folder + "/" + kSchedulesFile);
+  auto record = text ? read_deployments(to_text(*text)) : text.error();
+  if (record) return *std::move(record);
+  log_warning("{}; give --overdue-after again, and retire the retired jobs again",
+              record.error().message);
+  return {};
+}
+
+/// In the coordinator's time zone, which most logs without an offset share.
+LogTime present_time() {
+  const WallClock clock = wall_clock();
+  return {(clock.utc_ms + clock.offset_ms) / 1000 * 1000,
+          static_cast<std::int16_t>(clock.offset_ms / 60'000)};
 }
 
 }  // namespace model_server_detail
@@ -41,7 +62,7 @@ Status ModelServer::keep_in(const std::string& folder) {
         "{}; the file was renamed to {}. Boards keep their current models; run `signet deploy` to "
         "offer a model again",
         record.error().message, *kept);
-    record = DeploymentRecord();
+    record = model_server_detail::saved_schedules(folder);
   }
   if (!record) return record.error();
   folder_ = std::filesystem::absolute(folder).lexically_normal();
@@ -54,20 +75,31 @@ Status ModelServer::keep_in(const std::string& folder) {
   return {};
 }
 
-Status ModelServer::save(const Deployments& deployments) const {
+Status ModelServer::save(const Deployments& deployments) {
   if (folder_.empty()) return {};
-  return write_file_atomically(std::filesystem::path(folder_) / kDeploymentsFile,
+  const std::filesystem::path folder = folder_;
+  DeploymentRecord copy;
+  copy.schedules = deployments.record().schedules;
+  const std::string schedules = deployments_text(copy);
+  if (schedules != saved_schedules_ && !copy.schedules.empty()) {
+    const Status written =
+        write_file_atomically(folder / model_server_detail::kSchedulesFile, view_bytes(schedules));
+    if (!written) return written;
+    saved_schedules_ = schedules;
+  }
+  return write_file_atomically(folder / kDeploymentsFile,
                                view_bytes(deployments_text(deployments.record())));
 }
 
-void ModelServer::save_reports(Instant now, bool at_once) {
+Status ModelServer::save_reports(Instant now, bool at_once) {
   using namespace model_server_detail;
   const Connections::ByName& boards = connections_.by_name();
-  if (alarm_folder_) alarm_folder_->save_changes(desk_, now, at_once);
-  if (folder_.empty() || (!changed_ && boards.empty())) return;
+  if (alarm_folder_) alarm_folder_->look_at_damaged_files(desk_, now);
+  const Status books = alarm_folder_ ? alarm_folder_->save_changes(desk_, now, at_once) : Status();
+  if (folder_.empty() || (!changed_ && boards.empty())) return books;
   const Duration wait =
       changed_ ? kSaveWait + kSaveWaitPerBoard * std::ssize(boards) : kContactsEvery;
-  if (!at_once && now < saved_at_ + wait) return;
+  if (!at_once && now < saved_at_ + wait) return books;
   for (const auto& [board, connection] : boards)
     if (!connection.peer.empty()) deployments_.heard(board, unix_time_of(connection.heard, now));
   saved_at_ = now;
@@ -76,6 +108,24 @@ void ModelServer::save_reports(Instant now, bool at_once) {
   if (!saved && !save_failed_)
     log_warning("the boards' reports on their models were not saved: {}", saved.error().message);
   save_failed_ = !saved;
+  return saved ? books : saved;
+}
+
+Status ModelServer::prepare_rename(const AgentRenamed& rename) {
+  const auto book = desk_.renamed(rename.from, rename.to, unix_time());
+  if (!book) return book.error();
+  Deployments changed = deployments_;
+  changed.rename(rename.from, rename.to);
+  Status saved = alarm_folder_ ? alarm_folder_->save(rename.to, *book) : Status();
+  if (saved) saved = save(changed);
+  if (!saved) cancel_rename(rename);
+  return saved;
+}
+
+void ModelServer::cancel_rename(const AgentRenamed& rename) {
+  desk_.note_unsaved(rename.to);
+  changed_ = true;
+  std::ignore = save_reports(steady_now(), true);
 }
 
 // --- messages -------------------------------------------------------------------------------
@@ -90,12 +140,20 @@ void ModelServer::note(const CoordinatorEvent& event) {
   const auto* renamed = std::get_if<AgentRenamed>(&event);
   const auto* revoked = std::get_if<AgentRevoked>(&event);
   if (renamed == nullptr && revoked == nullptr) return;
-  renamed != nullptr ? deployments_.rename(renamed->from, renamed->to)
-                     : deployments_.revoke(revoked->name);
-  renamed != nullptr ? desk_.rename(renamed->from, renamed->to) : desk_.forget(revoked->name);
+  if (renamed != nullptr) {
+    auto book = desk_.renamed(renamed->from, renamed->to, unix_time());
+    SIGNET_CHECK(book, "prepare_rename() has made this book");
+    deployments_.rename(renamed->from, renamed->to);
+    desk_.put(renamed->from, {});
+    desk_.put(renamed->to, *std::move(book));
+    server_.announce(renamed->to);
+  } else {
+    deployments_.revoke(revoked->name);
+    desk_.forget(revoked->name, model_server_detail::present_time());
+  }
   changed_ = true;
   // At once, because after a crash the jobs would wait for the old name.
-  save_reports(steady_now(), true);
+  std::ignore = save_reports(steady_now(), true);
   perform_actions();
 }
 
@@ -104,7 +162,11 @@ Status ModelServer::receive(Instant now, const std::string& peer, const std::str
   auto message = decode_model_message(frame);
   if (!message) return message.error();
   if (auto* alarms = std::get_if<BoardAlarms>(&*message)) {
-    server_.take_alarms(now, peer, key_name, std::move(*alarms), unix_time());
+    for (const NewAlarm& alarm :
+         server_.take_alarms(now, peer, key_name, std::move(*alarms), unix_time()))
+      if (tell_) tell_(alarm);
+  } else if (const auto* marks = std::get_if<BoardMarks>(&*message)) {
+    server_.take_marks(now, peer, key_name, *marks, unix_time());
   } else {
     changed_ |= server_.receive(now, peer, key_name, *std::move(message));
   }
@@ -117,25 +179,17 @@ Status ModelServer::receive(Instant now, const std::string& peer, const std::str
 void ModelServer::forget_invented_boards() {
   if (fleet_ != nullptr || desk_.books().size() <= Deployments::kKeylessBoardsMax) return;
   for (const auto& [board, book] : AlarmBooks(desk_.books()))
-    if (!knows(board)) desk_.forget(board);
+    if (!knows(board)) desk_.forget(board, model_server_detail::present_time());
 }
 
 Status ModelServer::mark(const std::string& board, Mark mark) {
   SIGNET_CHECK(alarm_folder_, "only `serve` takes marks");
   if (!knows(board)) return unknown_board(board);
   const auto known = deployments_.record().boards.find(board);
-  if (known != deployments_.record().boards.end()) {
-    const char* on_board = "mark the period on the board with `signet-agent label`";
-    if (!known->second.knows_alarms)
-      return make_error(
-          ErrorKind::Mismatch,
-          quoted_text(board) + " runs " + known->second.software + ", which takes no marks",
-          std::string("upgrade it, or ") + on_board);
-    if (known->second.support != ModelSupport::Offers)
-      return make_error(ErrorKind::Mismatch,
-                        quoted_text(board) + " takes no marks, because it keeps no model files",
-                        on_board);
-  }
+  if (known != deployments_.record().boards.end() && known->second.support != ModelSupport::Offers)
+    return make_error(ErrorKind::Mismatch,
+                      quoted_text(board) + " takes no marks, because it keeps no model files",
+                      "mark the period on the board with `signet-agent label`");
   auto book = desk_.with_mark(board, std::move(mark), unix_time());
   if (!book) return book.error();
   if (auto saved = alarm_folder_->save(board, *book); !saved) return saved;
@@ -268,7 +322,7 @@ void ModelServer::set_schedule(const std::string& job, const JobSchedule& schedu
   deployments_.set_schedule(job, schedule);
   if (deployments_.schedule(job) == before) return;
   changed_ = true;
-  save_reports(steady_now(), true);
+  std::ignore = save_reports(steady_now(), true);
 }
 
 void ModelServer::note_start(const std::string& job, std::optional<std::int64_t> overdue_after_s) {
@@ -324,7 +378,8 @@ std::vector<AlarmSource> ModelServer::alarm_sources(Instant now) const {
   std::vector<AlarmSource> sources;
   const auto add = [&](const auto& by_name) {
     for (const auto& [name, ignored] : by_name) {
-      AlarmSource& source = sources.emplace_back(alarm_source(deployments_, desk_, name));
+      AlarmSource& source =
+          sources.emplace_back(alarm_source(deployments_, desk_, name, unix_time()));
       const Connection* connection = connections_.find(name);
       if (connection == nullptr || connection->peer.empty()) continue;
       source.heard = model_server_detail::unix_time_of(connection->heard, now);
@@ -346,6 +401,7 @@ ModelsAnswer ModelServer::answer(std::string_view after, std::size_t count_max, 
   };
   fleet_ != nullptr ? add(fleet_->names()) : add(deployments_.record().boards);
   for (BoardModelsAnswer& board : answer.boards) {
+    add_alarms(desk_.book(board.name), unix_time(), board);
     const Connection* connection = connections_.find(board.name);
     if (connection == nullptr || connection->peer.empty()) continue;
     board.heard = unix_time_of(connection->heard, now);

@@ -8,6 +8,7 @@
 
 #include "coordinator/control/alarm_protocol.hpp"
 #include "coordinator/control/answer.hpp"
+#include "coordinator/control/notices.hpp"
 #include "coordinator/control/orders.hpp"
 #include "coordinator/control/round_rows.hpp"
 #include "coordinator/control/run_list.hpp"
@@ -56,6 +57,8 @@ class Operators {
   void set_page_links(std::function<std::vector<std::string>()> links) {
     page_links_ = std::move(links);
   }
+  /// `notices` must outlive the object.
+  void set_notices(Notices& notices) { notices_ = &notices; }
   void set_runs(SharedRuns runs) { runs_ = std::move(runs); }
   /// Adds the unknown boards, and under `serve` the health of the jobs.
   void add_fleet(StatusAnswer& status, Instant now) const;
@@ -72,6 +75,7 @@ class Operators {
   std::optional<std::string> answer_to(std::string_view question, RunView& view);
   void send(const Received& question, const std::string& answer);
   std::string answer_on_alarms(const AlarmRequest& request);
+  std::string answer_on_notify(const NotifyQuestion& question);
   std::string carry_out(const MakeToken& order, RunView& view);
   std::string carry_out(const ListTokens& order, RunView& view);
   std::string carry_out(const WithdrawToken& order, RunView& view);
@@ -81,6 +85,7 @@ class Operators {
   CoordinatorTransport& transport_;
   Registrar* registrar_;
   ModelServer& models_;
+  Notices* notices_ = nullptr;  // null without the key `notify`
   Handlers handlers_;
   std::function<std::vector<std::string>()> page_links_ = [] { return std::vector<std::string>(); };
   SharedRuns runs_ = std::make_shared<const std::vector<RunResult>>();

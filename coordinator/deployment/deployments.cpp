@@ -355,8 +355,7 @@ bool Deployments::hello(const std::string& board, const BoardRecord& news, bool 
   if (news.support != ModelSupport::Offers) report(board, {});
   BoardRecord& known = boards[board];
   const bool changed = is_new || known.software != news.software || known.support != news.support ||
-                       known.is_far != news.is_far || known.knows_alarms != news.knows_alarms;
-  known.knows_alarms = news.knows_alarms;
+                       known.is_far != news.is_far;
   known.is_far = news.is_far;
   known.software = news.software;
   known.support = news.support;

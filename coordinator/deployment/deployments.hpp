@@ -49,7 +49,6 @@ struct BoardRecord {
   BoardBudget budget = {};
   std::map<std::string, std::uint64_t> declines = {};  ///< offers in a row, by job
   bool is_far = false;                                 ///< see core/base/far_timers.hpp
-  bool knows_alarms = false;                           ///< its release sends alarms and takes marks
 
   bool operator==(const BoardRecord&) const = default;
 };

@@ -51,7 +51,8 @@ struct FinishedRun {
   std::string alike_classes = {};  ///< see alike_classes()
   std::string normal_class = {};   ///< "" unless the job is one for faults
   TrainingLosses losses = {};
-  bool compares_losses = false;  ///< no board has held out samples, and the job is not exempt
+  bool compares_losses = false;        ///< no board has held out samples, and the job is not exempt
+  std::optional<double> epsilon = {};  ///< of a private job
 
   bool is_of_faults() const { return !normal_class.empty(); }
   bool operator==(const FinishedRun&) const = default;

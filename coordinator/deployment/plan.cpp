@@ -22,6 +22,20 @@ std::uint64_t run_for(const Deployments& deployments, const std::string& name, W
   return job.reference.run != 0 ? job.reference.run : job.deployed;
 }
 
+/// The earlier run that the board uses because the owner has chosen it; 0: none.
+std::uint64_t chosen_run(const JobHistory& job, const BoardPlan& plan, const BoardModel* model) {
+  if (plan.offer == nullptr || model == nullptr) return 0;
+  const ModelOffer& offer = plan.offer->offer;
+  // A private board only says that it has received the offer.
+  const bool has_it = model->run == offer.run ||
+                      (model->outcome == OfferOutcome::Private && model->offer == offer.id);
+  if (plan.why == BoardPlan::Why::Chosen) return has_it ? plan.offer->number() : 0;
+  const bool has_kept_it = job.standing_of(plan.offer->number()) == Standing::Declined &&
+                           run_number(model->run_name) == job.reference.run &&
+                           job.reference.run < job.good_run().number;
+  return has_kept_it ? job.reference.run : 0;
+}
+
 }  // namespace plan_detail
 
 BoardPlan plan_of(const Deployments& deployments, const std::string& job,
@@ -51,13 +65,13 @@ Rollback find_rollback(const Deployments& deployments, const std::string& job) {
     const bool is_member = known.boards.contains(board);
     if (is_member && record.support != ModelSupport::Offers) ++without_offers;
     const BoardPlan plan = plan_of(deployments, job, board);
-    if (plan.why != BoardPlan::Why::Chosen ||
-        std::ranges::count(record.models, plan.offer->offer.run, &BoardModel::run) == 0)
-      continue;
-    rollback.boards[plan.offer->offer.run_name].push_back(board);
+    const auto run = plan_detail::chosen_run(known, plan, deployments.model_of(job, board));
+    if (run == 0) continue;
+    rollback.boards[std::to_string(run)].push_back(board);
     if (!is_member) continue;
     ++rolled_back;
-    if (plan.offer->offer.id > offer_at_start) rollback.follows_last_start = true;
+    if (plan.why == BoardPlan::Why::Chosen && plan.offer->offer.id > offer_at_start)
+      rollback.follows_last_start = true;
   }
   rollback.is_of_all = rolled_back > 0 && rolled_back + without_offers == known.boards.size();
   return rollback;

@@ -31,10 +31,13 @@ std::vector<LostClass> lost_in_last_run(const JobHistory& job) {
       job.last.is_of_faults())
     lost =
         lost_faults(job.reference.classes.recalls, job.last.classes.recalls, job.last.normal_class);
-  for (LostClass& one : lost)
-    if (const auto boards = unmeasured_boards(one.earlier, job); !boards.empty())
+  for (LostClass& one : lost) {
+    if (lacks_test_data(one.earlier, job))
+      one.how = "was not measured, because the run had no test data";
+    else if (const auto boards = unmeasured_boards(one.earlier, job); !boards.empty())
       one.how = "was not measured, because " + names_text(boards, kBoardsNamed) +
                 " missed the evaluation";
+  }
   return lost;
 }
 
@@ -89,6 +92,13 @@ std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const Job
     std::erase_if(
         boards, [&](const auto& board) { return std::ranges::count(earlier.boards, board) == 0; });
   return boards;
+}
+
+bool lacks_test_data(const ClassRecall& earlier, const JobHistory& job) {
+  const KnownClasses& last = job.last.classes;
+  const auto is_measured = [](const ClassRecall& one) { return one.recall.has_value(); };
+  return is_measured(earlier) && earlier.boards.empty() && last.unmeasured.empty() &&
+         std::ranges::none_of(last.recalls, is_measured);
 }
 
 std::vector<std::string> lost_class_names(const JobHistory& job) {

@@ -18,6 +18,8 @@ bool is_withheld_for(const JobHistory& job, double days);
 /// The boards of a class that the job's last run has not measured, because they missed its
 /// evaluation.
 std::vector<std::string> unmeasured_boards(const ClassRecall& earlier, const JobHistory& job);
+/// True if test data have measured the class before, and nothing has measured the last run.
+bool lacks_test_data(const ClassRecall& earlier, const JobHistory& job);
 
 /// The classes that the reference knows, and the model of the last run does not.
 std::vector<std::string> lost_class_names(const JobHistory& job);

@@ -13,14 +13,12 @@ bool OfferServer::greet(const PeerId& peer, const std::string& key_name, const H
   const Connections::Entry* sender = connections_.sender(peer, key_name);
   if (sender == nullptr) return false;
   const ModelSupport support = hello.takes_models ? ModelSupport::Offers : ModelSupport::NoFiles;
-  const bool changed =
-      deployments_.hello(sender->first,
-                         {.software = printable(hello.software),
-                          .heard = time,
-                          .support = support,
-                          .is_far = hello.far,
-                          .knows_alarms = hello.job_version >= kJobVersionOfAlarms},
-                         !key_name.empty());
+  const bool changed = deployments_.hello(sender->first,
+                                          {.software = printable(hello.software),
+                                           .heard = time,
+                                           .support = support,
+                                           .is_far = hello.far},
+                                          !key_name.empty());
   send_offers(*sender);
   return changed;
 }
@@ -35,12 +33,21 @@ bool OfferServer::receive(Instant now, const PeerId& peer, const std::string& ke
   return report != nullptr && take_report(now, *sender, std::move(*report));
 }
 
-void OfferServer::take_alarms(Instant now, const PeerId& peer, const std::string& key_name,
-                              BoardAlarms alarms, std::int64_t time) {
+std::vector<NewAlarm> OfferServer::take_alarms(Instant now, const PeerId& peer,
+                                               const std::string& key_name, BoardAlarms alarms,
+                                               std::int64_t time) {
+  Connections::Entry* sender = connections_.sender(peer, key_name);
+  if (sender == nullptr || desk_ == nullptr) return {};
+  sender->second.heard = now;
+  return desk_->receive(sender->first, std::move(alarms), time);
+}
+
+void OfferServer::take_marks(Instant now, const PeerId& peer, const std::string& key_name,
+                             const BoardMarks& part, std::int64_t time) {
   Connections::Entry* sender = connections_.sender(peer, key_name);
   if (sender == nullptr || desk_ == nullptr) return;
   sender->second.heard = now;
-  if (desk_->receive(sender->first, std::move(alarms), time)) send_offers(*sender);
+  if (desk_->receive(sender->first, part, time)) send_offers(*sender);
 }
 
 bool OfferServer::take_report(Instant now, Connections::Entry& sender, ModelReport report) {
@@ -150,9 +157,7 @@ void OfferServer::send_offers(const Connections::Entry& to, bool even_if_same) {
   for (const auto& [job, schedule] : deployments_.record().schedules)
     if (schedule.is_retired && offers.retired_jobs.size() < kOfferedJobsMax)
       offers.retired_jobs.push_back(job);
-  if (const auto known = deployments_.record().boards.find(board);
-      desk_ != nullptr && known != deployments_.record().boards.end() && known->second.knows_alarms)
-    desk_->complete(offers);
+  if (desk_ != nullptr) desk_->complete(offers);
   // The board knows which report it has sent, so that is no change.
   const bool is_new = connections_.note_offers(board, digest(encode_model_message(offers)) | 1U);
   if (!is_new && !even_if_same) return;

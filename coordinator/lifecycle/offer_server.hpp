@@ -34,7 +34,8 @@ class OfferServer {
   OfferServer(Connections& connections, Deployments& deployments)
       : connections_(connections), deployments_(deployments) {}
 
-  /// From now on, boards send their alarms and get their marks. `desk` must outlive the object.
+  /// From now on, the boards' alarms are kept, and they get their marks. `desk` must outlive the
+  /// object.
   void use_desk(AlarmDesk& desk) { desk_ = &desk; }
 
   // These return true if the deployments need saving. `key_name` is "" without keys.
@@ -43,9 +44,11 @@ class OfferServer {
              std::int64_t time);
   bool receive(Instant now, const PeerId& peer, const std::string& key_name, ModelMessage message);
 
-  /// Takes alarms, which do not change the deployments.
-  void take_alarms(Instant now, const PeerId& peer, const std::string& key_name, BoardAlarms alarms,
-                   std::int64_t time);
+  // These do not change the deployments.
+  std::vector<NewAlarm> take_alarms(Instant now, const PeerId& peer, const std::string& key_name,
+                                    BoardAlarms alarms, std::int64_t time);
+  void take_marks(Instant now, const PeerId& peer, const std::string& key_name,
+                  const BoardMarks& part, std::int64_t time);
 
   /// Closes each review once the boards that are connected or may return have decided, or after
   /// an hour in which the coordinator was awake.

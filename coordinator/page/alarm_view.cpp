@@ -18,7 +18,7 @@ Json silences_json(std::span<const AlarmSource* const> boards) {
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const AlarmSource* board : boards)
     for (const AlarmSilence& silence : silences_of(*board))
-      by_reason[silence.reason].push_back(board->name);
+      by_reason[silence.text()].push_back(board->name);
   Json list = Json::array();
   for (auto& [reason, names] : by_reason) {
     const std::size_t count = names.size();
@@ -58,6 +58,10 @@ std::string AlarmView::json(std::span<const AlarmSource> boards, const FleetSele
   }
   counts_ = std::move(counts);
   Json silences = silences_json(selected);
+  const bool lacks_job = std::ranges::all_of(selected, [](const AlarmSource* board) {
+    return std::ranges::count(board->silences, "no_model", &AlarmSilence::cause) > 0;
+  });
+  const std::size_t found = selected.size();
   // A board that cannot report must not look like one without alarms.
   std::erase_if(selected, [this](const AlarmSource* board) {
     return counts_.at(board->name).total == 0 && !silences_of(*board).empty();
@@ -73,6 +77,9 @@ std::string AlarmView::json(std::span<const AlarmSource> boards, const FleetSele
         *board, kAlarmDays, selection.name.empty() ? kAlarmsPerBoard : kBoardAlarmsMax, now)));
   return print_json(Json{{"total", total},
                          {"unanswered", unanswered},
+                         {"known", boards.size()},
+                         {"found", found},
+                         {"lacks_job", lacks_job},
                          {"matching", selected.size()},
                          {"boards", std::move(listed)},
                          {"silences", std::move(silences)}});

@@ -12,12 +12,15 @@
 
 namespace signet {
 
-/// The alarms of the last week for the page's script. All threads may use it.
+/// The unanswered alarms, and those of the last week, for the page's script. All threads may use
+/// it.
 class AlarmView {
  public:
   /// Its size depends on the selection, not on that of the fleet:
   ///   total, unanswered  the alarms of all boards
-  ///   matching           the number of the selected boards before `count_max`
+  ///   known, found       the numbers of all boards and of the selected ones
+  ///   lacks_job          true if none of those has a model that raises alarms
+  ///   matching           the number of those that are not only silent, before `count_max`
   ///   boards             as in `signet alarms --json`, those with most unanswered alarms first.
   ///                      Only a board that is selected by its name lists all its alarms
   ///   silences           [{reason, count, boards}] of the selected boards, with the first names

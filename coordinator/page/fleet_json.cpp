@@ -137,6 +137,8 @@ Json ranked_json(const RankedBoard& one, const ListedRuns& listed, const StatusA
           {"connected", one.connected},
           {"heard", to_json_value(board.heard)},
           {"retired_jobs", board.retired_jobs},
+          {"epsilon_max", to_json_value(board.budget.limit)},
+          {"epsilon_left", to_json_value(board.budget.left)},
           {"failure", one.failure},
           {"problems", names_of(one.problems)},
           {"states", states_json(one, status)},
@@ -160,7 +162,7 @@ Json alarms_json(const std::vector<RankedBoard>& boards, const std::string& job)
                             model != one.board->models.end() && model->alarms;
     if (!has_alarms || list.size() == kAlarmBoardsMax) continue;
     Json classes = Json::array();
-    for (const ClassAlarms& alarms : model->alarms->classes) classes.push_back(alarms.name);
+    for (const AlarmCount& alarms : model->alarms->classes) classes.push_back(alarms.name);
     list.push_back({{"board", one.board->name}, {"classes", std::move(classes)}});
   }
   return list;

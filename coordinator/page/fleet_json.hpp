@@ -24,8 +24,8 @@ struct FleetSelection {
 ///   reconnecting       true while boards from before a restart are still expected
 ///   problems           [{problem, boards}]: each board counts for its worst one
 ///   in_use             [{job, id, listed, boards}]: the models that most boards use
-///   boards             [{name, software, connected, heard, failure, problems, states, remedies,
-///                      models}], those with the worst problems first
+///   boards             [{name, software, connected, heard, epsilon_max, epsilon_left, failure,
+///                      problems, states, remedies, models}], those with the worst problems first
 /// A model has the keys of `signet models --json`, `listed` and `problems`; its `id` is the value
 /// of `run` if the run has no known name. `listed` is true if the list of runs has that run.
 /// Problems are words of Problem, the worst first. `states` has a BoardCondition for each of them,

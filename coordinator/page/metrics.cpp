@@ -5,7 +5,6 @@
 #include <cmath>
 #include <map>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <utility>
 
@@ -203,33 +202,31 @@ void write_class_alarms(MetricsWriter& out, const PageSnapshot& snapshot, std::s
   for (const BoardModelsAnswer& board : snapshot.models)
     for (const ModelAnswer& model : board.models) {
       if (!model.alarms) continue;
-      std::set<std::string_view> written;  // Long names are cut, and a series must be unique.
-      for (const ClassAlarms& one : model.alarms->classes)
-        if (written.insert(one.name).second)
-          out.value(number(one),
-                    {{"board", board.name}, {"training", model.job}, {"class", one.name}});
+      for (const AlarmCount& one : model.alarms->classes)
+        out.value(number(one),
+                  {{"board", board.name}, {"training", model.job}, {"class", one.name}});
     }
 }
 
 void write_alarms(MetricsWriter& out, const PageSnapshot& snapshot) {
   constexpr double kDayS = 86400;
   using M = ModelAnswer;
-  write_models(
-      out, snapshot, "board_reports_alarms",
-      "In a job with periods, 1 if the board reports its alarms, otherwise 0.", [](const M& m) {
-        return m.alarms || m.alarms_unknown ? std::optional(m.alarms ? 1 : 0) : std::nullopt;
-      });
+  write_models(out, snapshot, "board_reports_alarms",
+               "In a job with alarms, 1 if the board reports them, otherwise 0.", [](const M& m) {
+                 const bool has_alarms = m.is_watched || m.alarms || m.alarms_unknown;
+                 return has_alarms ? std::optional(m.alarms_unknown ? 0 : 1) : std::nullopt;
+               });
   write_models(out, snapshot, "board_left_out_ratio",
                "Share of the board's rows that are not trained because of alarms.", [](const M& m) {
-                 return m.alarms ? std::optional(m.alarms->left_out_percent / 100.0) : std::nullopt;
+                 const auto percent = m.alarms ? m.alarms->left_out_percent : std::nullopt;
+                 return percent ? std::optional(*percent / 100.0) : std::nullopt;
                });
   write_class_alarms(out, snapshot, "board_unanswered_alarms",
-                     "Number of the last seven days of the board's log that have an unanswered "
-                     "alarm of the class.",
-                     [](const ClassAlarms& one) { return static_cast<double>(one.days); });
+                     "Number of the board's unanswered alarms of the class, or of 'anomaly'.",
+                     [](const AlarmCount& one) { return static_cast<double>(one.count); });
   write_class_alarms(out, snapshot, "board_unanswered_alarm_age_seconds",
-                     "Time from the newest such alarm to the end of the log, in whole days.",
-                     [](const ClassAlarms& one) { return kDayS * one.newest_age_days; });
+                     "Time since the newest such alarm, in whole days.",
+                     [](const AlarmCount& one) { return kDayS * one.newest_age_days; });
 }
 
 /// Stopped and interrupted runs do not count, because they can continue.

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
+#include <functional>
 #include <sstream>
 
 #include "coordinator/control/board_state.hpp"
@@ -59,8 +60,10 @@ std::optional<double> agreement(const AgentAnswer& agent) {
   return agent.mismatch ? std::optional(1 - *agent.mismatch) : std::nullopt;
 }
 
-Json json_of(const std::vector<AgentAnswer>& agents, const StatusAnswer& status) {
+Json json_of(const std::vector<AgentAnswer>& all, const StatusAnswer& status) {
   using A = AgentAnswer;
+  std::vector<std::reference_wrapper<const A>> agents(all.begin(), all.end());
+  std::erase_if(agents, [&](const A& a) { return was_no_part_of_run(a, status); });
   return {{"name", column(agents, [](const A& a) { return a.name; })},
           {"state", column(agents, [&](const A& a) { return condition_in_run(a, status).text; })},
           {"mood",
@@ -111,6 +114,15 @@ Json strip_of(const PageSnapshot& snapshot, std::string_view name) {
 
 }  // namespace
 
+PageContext context_of(const PageSnapshot& run, const PageSnapshot& now, bool as_service) {
+  const std::string& id = run.status.run;
+  const auto users = std::ranges::count_if(now.models, [&id](const BoardModelsAnswer& board) {
+    return !id.empty() && std::ranges::count(board.models, id, &ModelAnswer::run) > 0;
+  });
+  const bool is_busy = is_open(now.status.state) || now.status.state == RunStatus::Starting;
+  return {&run != &now, as_service, static_cast<std::size_t>(users), is_busy ? now.status.id : ""};
+}
+
 std::string run_json(const PageSnapshot& s, const PageContext& context) {
   const auto download = model_download(s);
   Json status = Json::object();
@@ -125,6 +137,7 @@ std::string run_json(const PageSnapshot& s, const PageContext& context) {
        {"model_use", to_string(s.status.model_use)},
        {"earlier", context.earlier},
        {"users", context.users},
+       {"open_run", context.open_run},
        {"as_service", context.as_service},
        {"learning", {{"state", to_string(s.learning.state)}, {"text", s.learning.text}}},
        {"seconds_left", figure(s.seconds_left)},

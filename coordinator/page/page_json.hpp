@@ -11,10 +11,14 @@ namespace signet {
 // Data for the page's script. Unknown numbers are null.
 
 struct PageContext {
-  bool earlier = false;     ///< the run is not the current one
-  bool as_service = false;  ///< the coordinator is a service, so that commands need sudo
-  std::size_t users = 0;    ///< the boards that use the model of an earlier run
+  bool earlier = false;       ///< the run is not the current one
+  bool as_service = false;    ///< the coordinator is a service, so that commands need sudo
+  std::size_t users = 0;      ///< the boards that use the run's model
+  std::string open_run = {};  ///< the current run, unless it is over
 };
+
+/// The context of `run`, which is `now` or an earlier one.
+PageContext context_of(const PageSnapshot& run, const PageSnapshot& now, bool as_service);
 
 /// The run, an overview of its boards, and the figures of its rounds: an object with the keys
 ///   status (of signet status --json), snapshot (its number; null if it is final), planned_rounds,

@@ -251,7 +251,7 @@ std::shared_ptr<const PageServer::RunAnswer> PageServer::run_answer(
     const PageSnapshot& snapshot) const {
   const std::lock_guard lock(run_mutex_);  // The others wait for the same text.
   if (run_ == nullptr || run_->number != snapshot.number) {
-    std::string text = run_json(snapshot, {false, as_service_});
+    std::string text = run_json(snapshot, context_of(snapshot, snapshot, as_service_));
     std::string packed = compressed(text);
     run_ = std::make_shared<const RunAnswer>(
         RunAnswer{snapshot.number, std::move(text), std::move(packed)});
@@ -263,14 +263,8 @@ void PageServer::send_run(mg_connection* connection, const SharedPageSnapshot& n
   const Reply json{200, "OK", "application/json"};
   const auto run = archive_->read(now, field(connection, "id").value_or(now->status.id));
   if (!run) return send_error(connection, run.error());
-  if (*run != now) {
-    const auto uses_it = [&run](const BoardModelsAnswer& board) {
-      const std::string& id = (*run)->status.run;
-      return !id.empty() && std::ranges::count(board.models, id, &ModelAnswer::run) > 0;
-    };
-    const auto users = static_cast<std::size_t>(std::ranges::count_if(now->models, uses_it));
-    return send(connection, json, run_json(**run, {true, as_service_, users}));
-  }
+  if (*run != now)
+    return send(connection, json, run_json(**run, context_of(**run, *now, as_service_)));
   const auto answer = run_answer(*now);
   const bool packs = reads_gzip(connection);
   send_body(connection, json, packs ? answer->packed : answer->text, packs);

@@ -127,6 +127,7 @@ Result<SharedPageSnapshot> RunArchive::read(const SharedPageSnapshot& now, const
   run->runs = now->runs;
   run->status.judged = listed->judged;
   run->status.jobs = now->status.jobs;
+  run->status.retired_jobs = now->status.retired_jobs;
   run->status.serving = now->status.serving;
   return SharedPageSnapshot(std::move(run));
 }

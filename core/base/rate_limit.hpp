@@ -15,6 +15,11 @@ class RateLimit {
   bool allows(Instant now, int reserve = 0) const {
     return full_at_ <= now + (burst_ - 1 - reserve) * interval_;
   }
+  /// The time until allows() is true.
+  Duration wait(Instant now, int reserve = 0) const {
+    if (allows(now, reserve)) return Duration::zero();
+    return full_at_ - now - (burst_ - 1 - reserve) * interval_;
+  }
   /// Counts an event, even one that was not allowed.
   void spend(Instant now) {
     full_at_ = std::min(std::max(full_at_, now) + interval_, now + burst_ * interval_);

@@ -17,4 +17,10 @@ inline std::string shell_word(std::string_view text) {
   return word + "'";
 }
 
+/// A board's name for `signet label` and `signet alarms`. They remove the space that keeps it from
+/// being taken for an option.
+inline std::string name_word(const std::string& name) {
+  return shell_word(name.starts_with('-') ? " " + name : name);
+}
+
 }  // namespace signet

@@ -169,9 +169,9 @@ Duration evaluation_deadline(const Job& job, std::uint64_t held_out) {
 bool operator==(const Job& a, const Job& b) {
   const auto& [name, seed, data, normalise, follows, distribution, model, start, training, tie,
                weights, feedback, momentum_follows, smoothness_follows, rate, round, stop, state,
-               evaluate, privacy, continues, orthogonal, outcome_follows, parts_follow,
+               evaluate, privacy, alarms, continues, orthogonal, outcome_follows, parts_follow,
                has_retired_rule, ignored_keys] = a;
-  return data == b.data && privacy == b.privacy && continues == b.continues &&
+  return data == b.data && privacy == b.privacy && alarms == b.alarms && continues == b.continues &&
          orthogonal == b.orthogonal &&
          job_detail::without_lines(model) == job_detail::without_lines(b.model) &&
          std::tie(name, seed, normalise, distribution, start, training, tie, weights, rate, round,

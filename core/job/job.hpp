@@ -118,6 +118,13 @@ struct EvaluateSpec {
   bool operator==(const EvaluateSpec&) const = default;
 };
 
+struct AlarmSpec {
+  /// The share of normal samples that an anomaly model may flag; none: its user's default.
+  std::optional<double> false_alarms = {};
+
+  bool operator==(const AlarmSpec&) const = default;
+};
+
 /// The values that a column can be expected to have.
 struct ColumnRange {
   std::string column;  ///< "": all inputs
@@ -165,6 +172,7 @@ struct Job {
   StateSpec state;
   EvaluateSpec evaluate;
   PrivacySpec privacy = {};
+  AlarmSpec alarms = {};
   bool continues = false;        ///< a retraining starts from the last good model
   bool orthogonal = false;       ///< vote.outcome; see core/vote/orthogonal.hpp
   bool outcome_follows = false;  ///< see with_outcome_for()

@@ -14,6 +14,7 @@ ModelCard model_card(const Job& job) {
   card.data = job.data;
   card.job = job.name;
   if (is_regression(job.model.loss)) card.holdout = job.evaluate.holdout.value_or(0);
+  card.false_alarms = job.alarms.false_alarms;
   return card;
 }
 

@@ -355,6 +355,10 @@ void check_faults(const Job& job, Rules& rules) {
 
 void check_model(const Job& job, Rules& rules) {
   check_faults(job, rules);
+  const bool finds_anomalies =
+      job.model.loss == LossKind::Reconstruction && external_parameters(job.model) == 0;
+  rules.need(!job.alarms.false_alarms || finds_anomalies, {"alarms.false_alarms", "model.loss"},
+             "is given, but only an anomaly job has a threshold: leave alarms.false_alarms out");
   if (job.normalise == Normalise::Whiten) check_whitening(job, rules);
   const auto& layers = job.model.layers;
   const bool has_some = std::ranges::any_of(layers, has_parameters, &LayerSpec::kind);

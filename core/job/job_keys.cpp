@@ -438,6 +438,17 @@ void add_state(Keys& keys) {
       {0, 0.5, "", true}, [](auto& job) -> auto& { return job.evaluate.holdout; });
 }
 
+void add_alarms(Keys& keys) {
+  keys.number({.path = "alarms.false_alarms",
+               .description =
+                   "In an anomaly job, the fraction of normal samples that may count as anomalies. "
+                   "It is saved in the model. Without it, the agents report alarms with 0.005, and "
+                   "`predict` uses 0.01.",
+               .example = "0.001",
+               .to_agents = config::ToAgents::WithModels},
+              {0, 0.5, "", true}, [](auto& job) -> auto& { return job.alarms.false_alarms; });
+}
+
 Keys make_keys() {
   Keys keys(
       "A Signet training job, with every key, its range and its default. The coordinator reads it "
@@ -451,6 +462,7 @@ Keys make_keys() {
        {"stop", "Stop conditions; the first one that is met ends the run."},
        {"state", "What the coordinator saves."},
        {"evaluate", "When and on which data the model is evaluated."},
+       {"alarms", "When a board reports an alarm (docs/anomalies.md)."},
        {"training", "How an agent computes its vote."},
        {"vote", "How the coordinator counts the votes."},
        {"rate", "The learning rate."}});
@@ -463,6 +475,7 @@ Keys make_keys() {
   add_round(keys);
   add_stop(keys);
   add_state(keys);
+  add_alarms(keys);
   return keys;
 }
 

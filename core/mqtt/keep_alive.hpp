@@ -30,6 +30,8 @@ class KeepAlive {
     time_ = std::max(time_ / 2, kUsual);
     forgotten_ = 0;
   }
+  /// A broker with a limit refuses a longer time as if the client's identifier were wrong.
+  void note_rejected_identifier() { time_ = kUsual; }
 
  private:
   std::chrono::seconds longest_, time_ = longest_;

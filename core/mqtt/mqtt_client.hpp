@@ -49,6 +49,8 @@ class MqttClient {
   /// The messages that have arrived since the last call. Those that the broker had stored before
   /// the subscription are `retained`.
   std::vector<MqttMessage> take_received();
+  /// True if the broker has refused the connection with "identifier rejected".
+  bool has_rejected_identifier() const { return refused_ == 2; }
   /// The filters that the broker has refused since the last call.
   std::vector<std::string> take_refused_filters();
   void disconnect();

@@ -168,6 +168,7 @@ void MqttLink::Shared::run_connection() {
     unacknowledged = client.take_unacknowledged();
     keep_alive.note_lost_connection(steady_now() - connected_at);
   }
+  if (client.has_rejected_identifier()) keep_alive.note_rejected_identifier();
   on_failure(works ? "no answer" : client.error_text(), was_connected);
 }
 

@@ -7,7 +7,7 @@ add_library(signet_platform STATIC
   files/machine_files.cpp files/mounts.cpp files/pipe.cpp files/plain_file.cpp files/process_lock.cpp
   net/control_path.cpp net/control_sockets.cpp net/dialler.cpp net/enrolment_client.cpp net/keys.cpp net/local_socket.cpp
   net/own_addresses.cpp net/own_networks.cpp net/reach.cpp
-  process/control_group.cpp process/converters.cpp
+  process/child_process.cpp process/control_group.cpp process/converters.cpp
   process/last_line.cpp process/open_files.cpp process/process.cpp process/programs.cpp process/restart_policy.cpp process/restarts.cpp
   process/out_of_memory.cpp process/service.cpp process/shell_process.cpp process/signals.cpp process/supervised_program.cpp
   threads/team.cpp threads/waker.cpp threads/worker.cpp

@@ -29,6 +29,7 @@ struct PredictOptions {
   bool last = false;                      ///< only the newest prediction of each group is printed
   bool alarms = false;                    ///< one line is printed for each alarm, not each sample
   std::string encoding = {};              ///< for DataFiles::encoding
+  bool watches = false;  ///< the alarms are for the coordinator, and no prediction is printed
 };
 
 /// Input and output of the command.

@@ -11,7 +11,8 @@
 namespace signet {
 
 inline constexpr const char* kFalseAlarmsHelp =
-    "Fraction of normal samples that may be flagged as anomalies; default: 1%";
+    "Fraction of normal samples that may be flagged as anomalies; default: alarms.false_alarms of "
+    "the job, or 1%";
 inline constexpr const char* kFixedThresholdHelp =
     "Keep the anomaly threshold fixed instead of adapting it to recent scores";
 inline constexpr const char* kNormalHelp =

@@ -23,6 +23,11 @@ Error wrong(const std::string& what) {
   return {ErrorKind::Malformed, "message about alarms: " + what};
 }
 
+template <typename Number>
+flatbuffers::Optional<Number> if_known(const std::optional<Number>& number) {
+  return number ? flatbuffers::Optional<Number>(*number) : flatbuffers::nullopt;
+}
+
 /// The names of a job's alarms. Their numbers begin at 1, and 0 stands for none.
 class Names {
  public:
@@ -130,6 +135,7 @@ bool read_alarm(const fb::Alarm& t, const std::vector<std::string>& names, Board
 Result<AlarmsOfJob> read_job(const fb::JobAlarms& t, std::size_t room) {
   AlarmsOfJob job{.job = "", .until = t.until(), .watch = watch_of(t.watch()), .log = t.log()};
   if (!read_name(t.job(), job.job) || !is_name(job.job)) return wrong("a job has an invalid name");
+  if (const auto scored_ms = t.scored_ms()) job.scored_ms = *scored_ms;
   if (t.alarms() == nullptr) return job;
   const std::size_t count = t.alarms()->size();
   if (count > room) return wrong("too many alarms");
@@ -185,9 +191,11 @@ flatbuffers::Offset<fb::BoardAlarms> store(Builder& b, const BoardAlarms& alarms
     const auto texts = b.CreateVectorOfStrings(names.list());
     const auto structs = b.CreateVectorOfStructs(all);
     jobs.push_back(fb::CreateJobAlarms(b, name, job.until, texts, structs,
-                                       static_cast<std::uint8_t>(job.watch), job.log));
+                                       static_cast<std::uint8_t>(job.watch), job.log,
+                                       if_known(job.scored_ms)));
   }
-  return fb::CreateBoardAlarmsDirect(b, alarms.sent_s, &jobs);
+  return fb::CreateBoardAlarmsDirect(b, alarms.sent_s, &jobs, alarms.starts_wait_s,
+                                     alarms.ends_wait_s);
 }
 
 flatbuffers::Offset<List<fb::SavedAlarms>> store(Builder& b, const SavedAlarmNumbers& numbers) {
@@ -213,11 +221,19 @@ flatbuffers::Offset<fb::MarkReport> store(Builder& b, const MarkReport& report) 
   refused.reserve(report.refused.size());
   for (const RefusedMark& one : report.refused)
     refused.push_back(fb::CreateRefusedMark(b, one.number, static_cast<std::uint8_t>(one.outcome)));
-  return fb::CreateMarkReportDirect(b, report.until, refused.empty() ? nullptr : &refused);
+  const auto& row = report.newest_row;
+  return fb::CreateMarkReportDirect(b, report.until, refused.empty() ? nullptr : &refused,
+                                    report.digest,
+                                    if_known(row ? std::optional(row->clock_ms) : std::nullopt),
+                                    if_known(row ? row->offset_min : std::nullopt));
+}
+
+flatbuffers::Offset<fb::BoardMarks> store(Builder& b, const BoardMarks& part) {
+  return fb::CreateBoardMarks(b, part.until, part.digest, part.after, store(b, part.marks));
 }
 
 Result<BoardAlarms> read(const fb::BoardAlarms& table) {
-  BoardAlarms alarms{table.sent_s()};
+  BoardAlarms alarms{table.sent_s(), {}, table.starts_wait_s(), table.ends_wait_s()};
   if (table.jobs() == nullptr) return alarms;
   if (table.jobs()->size() > kOfferedJobsMax) return wrong("too many jobs");
   std::size_t room = kBoardAlarmsMax;
@@ -245,7 +261,7 @@ Result<SavedAlarmNumbers> read(const List<fb::SavedAlarms>* list) {
 Result<std::vector<Mark>> read(const List<fb::Mark>* list) {
   std::vector<Mark> marks;
   if (list == nullptr) return marks;
-  if (list->size() > kBoardMarksMax + kKeptMarksMax) return wrong("too many marks");
+  if (list->size() > kListedMarksMax) return wrong("too many marks");
   for (const fb::Mark* one : *list)
     if (!read_mark(*one, marks.emplace_back())) return wrong("a mark has invalid times or names");
   return marks;
@@ -253,18 +269,34 @@ Result<std::vector<Mark>> read(const List<fb::Mark>* list) {
 
 Result<MarkReport> read(const fb::MarkReport* table) {
   if (table == nullptr) return MarkReport();
-  MarkReport report{table->until()};
+  MarkReport report{table->until(), {}, table->digest()};
+  if (const auto ms = table->newest_row_ms())
+    report.newest_row = time_of(*ms, table->newest_row_offset_min().value_or(kNoOffset));
+  if (report.newest_row && !report.newest_row->is_valid())
+    return wrong("a row has an invalid time");
   if (table->refused() == nullptr) return report;
-  if (table->refused()->size() > kKeptMarksMax) return wrong("too many refused marks");
+  if (table->refused()->size() > kSentMarksMax) return wrong("too many refused marks");
   for (const fb::RefusedMark* one : *table->refused())
     report.refused.push_back(
         {one->number(), std::max(outcome_of(one->outcome()), MarkOutcome::Refused)});
   return report;
 }
 
+Result<BoardMarks> read(const fb::BoardMarks& table) {
+  if (table.marks() != nullptr && table.marks()->size() > kSentMarksMax)
+    return wrong("too many marks");
+  auto marks = read(table.marks());
+  if (!marks) return marks.error();
+  std::uint64_t last = table.after();
+  for (const Mark& mark : *marks)
+    if (mark.number <= std::exchange(last, mark.number) || mark.number > table.until())
+      return wrong("the marks are not in order");
+  return BoardMarks{table.until(), table.digest(), table.after(), *std::move(marks)};
+}
+
 AlarmWatch watch_of(std::uint8_t number) {
   const auto watch = static_cast<AlarmWatch>(number);
-  return watch <= AlarmWatch::WithoutRows ? watch : AlarmWatch::None;
+  return watch <= AlarmWatch::Starting ? watch : AlarmWatch::None;
 }
 
 }  // namespace signet::alarm_codec

@@ -1,5 +1,5 @@
-// A board's prediction service raises *alarms*, and the owner answers them with *marks*: periods
-// that the coordinator passes on to the board. Each change of either has a rising number. Both
+// A board's agent reports *alarms*, and the owner answers them with *marks*: periods that the
+// coordinator passes on to the board. Each change of either has a rising number. Both
 // sides say up to which number they have the other's, and get the rest, so that a sleeping
 // coordinator, a restart, a new card and a restored backup need no further state.
 #pragma once
@@ -15,15 +15,15 @@
 
 namespace signet {
 
-/// The first Hello::job_version whose agents send alarms and take marks.
-inline constexpr std::uint16_t kJobVersionOfAlarms = 11;
 /// The coordinator keeps so many alarms of a board, and no message has more.
 inline constexpr std::size_t kBoardAlarmsMax = 1500;
 inline constexpr std::size_t kAlarmColumnsMax = 3;
 /// Limit in bytes of a class, group or column in an alarm or a mark.
 inline constexpr std::size_t kAlarmNameBytesMax = 128;
-/// The coordinator keeps the newest kKeptMarksMax marks of a board, and the board kBoardMarksMax.
-inline constexpr std::size_t kKeptMarksMax = 200, kBoardMarksMax = 5000;
+/// A board may have kBoardMarksMax marks. A list also has their corrections and withdrawals.
+inline constexpr std::size_t kBoardMarksMax = 5000, kListedMarksMax = 4 * kBoardMarksMax;
+/// Limit of the marks in one message, and of the refusals in one report.
+inline constexpr std::size_t kSentMarksMax = 200;
 
 struct BoardAlarm {
   std::uint64_t id = 0;        ///< the number of its first change
@@ -36,19 +36,25 @@ struct BoardAlarm {
   std::vector<std::string> columns = {};  ///< those that contribute most to an anomaly
   bool is_open = false;                   ///< it lasts until the newest row
   bool is_answered = false;               ///< by the table of periods beside the log
-  bool is_summary = false;                ///< it stands for all further alarms of its day
+  bool is_summary = false;                ///< it stands for several alarms
   bool is_unmarkable = false;             ///< its job reads no periods, or its rows have no dates
 
   bool operator==(const BoardAlarm&) const = default;
 };
 
-/// The state of a job's prediction service. These numbers are part of the protocol and never
-/// change.
+/// The state of a job's watcher. These numbers are part of the protocol and never change.
 enum class AlarmWatch : std::uint8_t {
   None = 0,  ///< the job has no alarms; also for the numbers of later releases
   Running = 1,
-  Stopped = 2,
-  WithoutRows = 3,  ///< it runs, but its log gives no predictions
+  Stopped = 2,      ///< the agent runs no watchers
+  WithoutRows = 3,  ///< the new rows get no answers, as with a dead sensor
+  NoNewRows = 4,
+  UnreadableRows = 5,
+  NoLog = 6,  ///< it has found no row at all
+  CannotSave = 7,
+  Failing = 8,  ///< it ends or hangs again and again
+  UnusableModel = 9,
+  Starting = 10,  ///< it still reads the old rows, so the earlier state stands
 };
 
 struct AlarmsOfJob {
@@ -57,14 +63,17 @@ struct AlarmsOfJob {
   std::vector<BoardAlarm> alarms = {};  ///< in a message, those that the coordinator lacks
   AlarmWatch watch = AlarmWatch::None;  ///< only in files
   std::uint8_t log = 0;                 ///< only in the coordinator's file; see BoardModel
+  /// Only in a board's file: the time of the last row that has been scored.
+  std::optional<std::int64_t> scored_ms = {};
 
   bool operator==(const AlarmsOfJob&) const = default;
 };
 
-/// Only for a coordinator whose offers have `takes_alarms`.
 struct BoardAlarms {
   std::int64_t sent_s = 0;  ///< by the clock of BoardAlarm::seen_s, which may be wrong
   std::vector<AlarmsOfJob> jobs = {};
+  /// For so long, the board's limit of messages delays new alarms, and ends and states.
+  std::uint32_t starts_wait_s = 0, ends_wait_s = 0;
 
   bool operator==(const BoardAlarms&) const = default;
 };
@@ -95,9 +104,15 @@ struct Mark {
   std::string label = {};                      ///< "": its rows are left out
   std::string group = {}, group_column = {};   ///< "": all groups, and the column of the job
   bool is_withdrawn = false;                   ///< it only replaces the mark with its start
-  MarkOutcome outcome = MarkOutcome::Waiting;  ///< only in files
+  MarkOutcome outcome = MarkOutcome::Waiting;  ///< only in files and BoardMarks
   std::string log = {};  ///< only in a board's file: the job of data.paths that names its log
 
+  /// True until the board has decided on it.
+  bool waits() const {
+    return outcome == MarkOutcome::Waiting || outcome == MarkOutcome::Postponed;
+  }
+  /// True if the board trains with it.
+  bool is_in_force() const { return outcome == MarkOutcome::Taken && !is_withdrawn; }
   /// True if both begin at the same time, for the same group.
   bool starts_with(const Mark& other) const;
   /// True if it corrects or withdraws that mark. Both sides keep the earlier mark until the board
@@ -116,17 +131,27 @@ struct RefusedMark {
 /// A board has taken all marks up to a number, except those that it lists.
 struct MarkReport {
   std::uint64_t until = 0;
-  std::vector<RefusedMark> refused = {};  ///< the newest kKeptMarksMax
+  std::vector<RefusedMark> refused = {};  ///< the newest kSentMarksMax, the newest first
+  std::uint64_t digest = 0;               ///< digest_of_marks(); 0: unknown
+  /// Of a log that has a mark without an end, when the board last checked its marks.
+  std::optional<LogTime> newest_row = {};
 
   bool operator==(const MarkReport&) const = default;
 };
 
-/// Where the part of `alarm` begins that `marks` leave unanswered; none if they answer it. Any
-/// overlap is an answer, because an alarm usually lasts longer than its fault, unless the alarm
-/// goes on for over an hour afterwards.
-std::optional<LogTime> unanswered_from(const BoardAlarm& alarm, std::span<const Mark> marks);
+/// A part of a board's marks, for a coordinator that has lost some.
+struct BoardMarks {
+  std::uint64_t until = 0, digest = 0;  ///< as in MarkReport
+  std::uint64_t after = 0;              ///< ModelOffers::wanted_marks_after
+  std::vector<Mark> marks = {};         ///< the next ones; the last part ends with `until`
 
-/// True if the mark has a moment of the alarm, and applies to its group.
-bool touches(const Mark& mark, const BoardAlarm& alarm);
+  bool operator==(const BoardMarks&) const = default;
+};
+
+/// Of the numbers and times of the marks that are in force. It is never 0.
+std::uint64_t digest_of_marks(std::span<const Mark> marks);
+
+/// The first kSentMarksMax of the sorted `marks` whose numbers are above `after`.
+std::vector<Mark> marks_after(std::span<const Mark> marks, std::uint64_t after);
 
 }  // namespace signet

@@ -102,12 +102,8 @@ struct VoteTerms {
 /// Increases with each release. A release works with the one before it, so a coordinator refuses
 /// agents below kJobVersionOldest. New keys of jobs need no version: an agent declines a job with a
 /// key that it does not know.
-inline constexpr std::uint16_t kJobVersion = 11, kJobVersionOldest = 10;
-inline constexpr const char* kReleaseOldest = "0.12";  ///< the one that sends kJobVersionOldest
-
-/// From this version on, a coordinator takes empty heartbeats, also from a board that has declined
-/// its run.
-inline constexpr std::uint16_t kJobVersionQuiet = 11;
+inline constexpr std::uint16_t kJobVersion = 12, kJobVersionOldest = 11;
+inline constexpr const char* kReleaseOldest = "0.13";  ///< the one that sends kJobVersionOldest
 
 /// The most seconds that Heartbeat::quiet_s may announce: less than the idle time of TCP
 /// keep-alive.

@@ -38,14 +38,21 @@ Body body_of(Builder& b, const ModelOffers& m) {
   const auto retired_list = retired.empty() ? 0 : b.CreateVector(retired);
   const auto saved_alarms = alarm_codec::store(b, m.saved_alarms);
   const auto marks = alarm_codec::store(b, m.marks);
-  return {fb::ModelsBody::ModelOffers,
-          fb::CreateModelOffers(b, name, m.open_run.value, m.report_digest, offer_list,
-                                retired_list, m.takes_alarms, saved_alarms, m.marks_after, marks)
-              .Union()};
+  flatbuffers::Optional<std::uint64_t> wanted;
+  if (m.wanted_marks_after) wanted = *m.wanted_marks_after;
+  return {
+      fb::ModelsBody::ModelOffers,
+      fb::CreateModelOffers(b, name, m.open_run.value, m.report_digest, offer_list, retired_list,
+                            true, saved_alarms, m.marks_after, marks, m.last_mark, wanted)
+          .Union()};
 }
 
 Body body_of(Builder& b, const BoardAlarms& m) {
   return {fb::ModelsBody::BoardAlarms, alarm_codec::store(b, m).Union()};
+}
+
+Body body_of(Builder& b, const BoardMarks& m) {
+  return {fb::ModelsBody::BoardMarks, alarm_codec::store(b, m).Union()};
 }
 
 Body body_of(Builder& b, const ModelRequest& m) {
@@ -63,17 +70,10 @@ Body body_of(Builder& b, const ModelChunk& m) {
 
 flatbuffers::Offset<fb::AlarmReport> stored(Builder& b, const std::optional<AlarmReport>& report) {
   if (!report) return {};
-  std::vector<flatbuffers::Offset<fb::ClassAlarms>> classes;
-  classes.reserve(report->classes.size());
-  for (const ClassAlarms& one : report->classes)
-    classes.push_back(fb::CreateClassAlarmsDirect(b, one.name.c_str(),
-                                                  static_cast<std::uint8_t>(one.days),
-                                                  static_cast<std::uint8_t>(one.newest_age_days)));
   flatbuffers::Optional<std::uint16_t> unanswered;
   if (const auto share = report->unanswered_in_1000)
     unanswered = static_cast<std::uint16_t>(*share);
-  return fb::CreateAlarmReportDirect(b, static_cast<std::uint8_t>(report->left_out_percent),
-                                     &classes, unanswered);
+  return fb::CreateAlarmReport(b, static_cast<std::uint8_t>(report->left_out_percent), unanswered);
 }
 
 flatbuffers::Offset<fb::BoardModel> stored(Builder& b, const BoardModel& m) {
@@ -140,12 +140,6 @@ std::optional<AlarmReport> alarms_of(const fb::AlarmReport* t) {
   AlarmReport report{std::min<std::uint32_t>(t->left_out_percent(), 100)};
   if (const auto share = t->unanswered_in_1000())
     report.unanswered_in_1000 = std::min<std::uint32_t>(*share, 1000);
-  if (t->classes() == nullptr) return report;
-  for (const fb::ClassAlarms* one : *t->classes())
-    if (one->days() > 0 && report.classes.size() < kAlarmClassesMax)
-      report.classes.push_back({line_of(one->name()),
-                                std::min<std::uint32_t>(one->days(), kAlarmDays),
-                                std::min<std::uint32_t>(one->newest_age_days(), kAlarmDays - 1)});
   return report;
 }
 
@@ -191,7 +185,8 @@ Result<ModelMessage> read(const fb::ModelOffers& t) {
   auto saved_alarms = alarm_codec::read(t.saved_alarms());
   auto marks = saved_alarms ? alarm_codec::read(t.marks()) : saved_alarms.error();
   if (!marks) return marks.error();
-  m.takes_alarms = t.takes_alarms();
+  m.last_mark = t.last_mark();
+  if (const auto wanted = t.wanted_marks_after()) m.wanted_marks_after = *wanted;
   m.saved_alarms = *std::move(saved_alarms);
   m.marks_after = t.marks_after();
   m.marks = *std::move(marks);
@@ -240,6 +235,12 @@ Result<ModelMessage> read(const fb::ModelReport& t) {
   return ModelMessage{std::move(m)};
 }
 
+Result<ModelMessage> read(const fb::BoardMarks& t) {
+  auto marks = alarm_codec::read(t);
+  if (!marks) return marks.error();
+  return ModelMessage{*std::move(marks)};
+}
+
 Result<ModelMessage> read(const fb::BoardAlarms& t) {
   auto alarms = alarm_codec::read(t);
   if (!alarms) return alarms.error();
@@ -277,6 +278,7 @@ Result<ModelMessage> decode_model_message(ByteView frame) {
   if (const auto* t = root->body_as_ModelChunk()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_ModelReport()) return model_codec_detail::read(*t);
   if (const auto* t = root->body_as_BoardAlarms()) return model_codec_detail::read(*t);
+  if (const auto* t = root->body_as_BoardMarks()) return model_codec_detail::read(*t);
   return invalid("unknown kind");
 }
 

@@ -62,10 +62,11 @@ struct ModelOffers {
   std::uint64_t report_digest = 0;
   std::vector<ModelOffer> offers = {};         ///< the oldest first
   std::vector<std::string> retired_jobs = {};  ///< at most kOfferedJobsMax
-  bool takes_alarms = false;
   SavedAlarmNumbers saved_alarms = {};
   std::uint64_t marks_after = 0;  ///< MarkReport::until, as far as the coordinator knows
-  std::vector<Mark> marks = {};   ///< all later ones, the oldest first
+  std::vector<Mark> marks = {};   ///< the next ones, the oldest first
+  std::uint64_t last_mark = 0;    ///< the number of the last one that waits
+  std::optional<std::uint64_t> wanted_marks_after = {};  ///< asks for BoardMarks
 
   bool operator==(const ModelOffers&) const = default;
 };
@@ -96,24 +97,13 @@ enum class OfferOutcome : std::uint8_t {
   Waiting = 5,  ///< it will decide once the offer's review is no longer open
 };
 
-/// The days that an AlarmReport covers, and the limit of its classes.
+/// The days that an AlarmReport covers, and that a new model of faults looks back.
 inline constexpr std::uint32_t kAlarmDays = 7;
-inline constexpr std::size_t kAlarmClassesMax = 16;
-
-/// The unanswered alarms of one class. Days count back from the newest row of the board's log.
-struct ClassAlarms {
-  std::string name;
-  std::uint32_t days = 0;             ///< that have an alarm: 1 to kAlarmDays
-  std::uint32_t newest_age_days = 0;  ///< below kAlarmDays; 0: in the log's last 24 hours
-
-  bool operator==(const ClassAlarms&) const = default;
-};
 
 /// What the model in use finds in the later rows of a board's log, in a job with periods.
 struct AlarmReport {
   /// The share of the rows that are not trained, rounded up: unmarked ones near an alarm.
   std::uint32_t left_out_percent = 0;
-  std::vector<ClassAlarms> classes = {};  ///< only those with an alarm
   /// Of 1,000 rows of the log's last week, those in unanswered alarms of any length, rounded up.
   /// None if that week has fewer than kGroupMin later rows, as with a job's first model.
   std::optional<std::uint32_t> unanswered_in_1000 = {};
@@ -152,8 +142,8 @@ struct BoardModel {
   bool stays_unusual = false;
   /// The model in use, on the held-out samples of a later run; none until it is measured there.
   std::optional<bool> loses_to_trivial = {};
-  /// As of the last run or offer. None does not mean that there is no alarm: the board may
-  /// have a privacy budget, or have found no way to look.
+  /// As of the last run or offer. None if the board has a privacy budget, or has found no way to
+  /// look.
   std::optional<AlarmReport> alarms = {};
   OfferCheck check = OfferCheck::Usual;  ///< of the last offer
   bool uncompared = false;               ///< no comparison of two models has led to `outcome`
@@ -183,7 +173,8 @@ struct ModelReport {
   bool operator==(const ModelReport&) const = default;
 };
 
-using ModelMessage = std::variant<ModelOffers, ModelRequest, ModelChunk, ModelReport, BoardAlarms>;
+using ModelMessage =
+    std::variant<ModelOffers, ModelRequest, ModelChunk, ModelReport, BoardAlarms, BoardMarks>;
 
 /// The run that model files and answers state as 16 hexadecimal digits; 0 for other texts.
 RunId parse_run_id(std::string_view text);

@@ -1,73 +1,76 @@
-#include <filesystem>
-#include <fstream>
 #include <random>
 #include <set>
 
-#include "agent/follow/alarm_file.hpp"
 #include "agent/follow/alarm_journal.hpp"
 #include "agent/offers/alarm_sender.hpp"
-#include "coordinator/lifecycle/offer_server.hpp"
-#include "core/platform/files/process_lock.hpp"
 #include "tests/alarms/some_alarms.hpp"
-#include "tests/core/platform/temporary_folder.hpp"
 
 namespace signet::alarm_tests {
 
-/// A board's file and sender, and a coordinator's desk. Each step is a minute.
+/// A board's journal and sender, and a coordinator's desk. Each step is a minute.
 struct Link {
-  test::TemporaryFolder folder;
-  std::string model = folder / "model.j.safetensors", path = alarm_file_path(model, "j");
-  AlarmJournal journal{{"j"}, 0};
+  AlarmJournal journal{{"j"}};
   AlarmSender sender;
   AlarmDesk desk;
+  Deployments fleet;
   bool is_awake = true;
   std::int64_t minutes = 0, clock_error_s = 0;
-  std::size_t messages = 0, bytes = 0, states = 0;
+  std::size_t messages = 0, bytes = 0, states = 0, notices = 0;
 
   Link() {
-    std::filesystem::create_directory(folder / "live");
+    fleet.hello("east", {"signet", kNow}, true);
+    journal.set_watch(AlarmWatch::Running);
     restart_agent();
   }
   std::int64_t now_s() const { return kNow + 60 * minutes; }
   void restart_agent() {
     sender = {};
-    sender.watch({{"j", model}});
+    sender.watch({"j"}, AlarmWatch::Running);
     connect();
   }
   void connect() {
     sender.connected();
-    if (is_awake) answer();
-  }
-  void answer() {
     ModelOffers offers{"east"};
     desk.complete(offers);
-    sender.take_offers(offers);
+    if (is_awake) sender.take_offers(offers);
   }
-  void raise(const BoardAlarm& run) {
+  void raise(BoardAlarm run, bool is_open = false) {
+    run.is_open = is_open;
+    run.seen_s = static_cast<std::uint32_t>(now_s() + clock_error_s);
     journal.add(run, 1000 * (now_s() + clock_error_s));
-    save();
-  }
-  /// Each version gets its own time, however fast the test writes.
-  void save() const {
-    const Bytes file = encode_model_message(BoardAlarms{0, {journal.alarms()}});
-    std::ofstream(path, std::ios::binary) << to_text(file);
-    std::filesystem::last_write_time(
-        path, std::filesystem::file_time_type(std::chrono::minutes(minutes)));
   }
   void step() {
-    const auto news =
-        sender.look(Instant(std::chrono::minutes(++minutes)), now_s() + clock_error_s);
+    sender.take_alarms("j", journal.alarms());
+    const auto news = sender.look(Instant(std::chrono::minutes(++minutes)), now_s() + clock_error_s,
+                                  desk.book("east").marks.marks);
     states += news.has_other_states ? 1 : 0;
     if (!news.message) return;
     ++messages;
     bytes += encode_model_message(*news.message).size();
-    if (is_awake && desk.receive("east", over_wire(*news.message), now_s())) answer();
+    if (is_awake) notices += desk.receive("east", over_wire(*news.message), now_s()).size();
   }
   std::multiset<std::int64_t> starts() const {
     std::multiset<std::int64_t> all;
     for (const AlarmsOfJob& job : desk.book("east").alarms())
       for (const BoardAlarm& alarm : job.alarms) all.insert(alarm.from.clock_ms);
     return all;
+  }
+  std::string delay() const {
+    for (const AlarmSilence& one : alarm_source(fleet, desk, "east", now_s()).silences)
+      if (one.cause == "delayed") return one.reason;
+    return "";
+  }
+  /// An alarm that grows for so many minutes. Returns true if its start has arrived at once.
+  bool play_fault(std::uint32_t length) {
+    const std::int64_t first = minutes;
+    bool has_arrived = false;
+    for (std::uint32_t rows = 3; rows < 3 + length; ++rows) {
+      raise(run_at(first, rows), rows < 2 + length);
+      step();
+      if (rows == 3) has_arrived = starts().contains(minute(first).clock_ms);
+    }
+    for (int i = 0; i < 3; ++i) step();
+    return has_arrived;
   }
 };
 
@@ -87,7 +90,7 @@ TEST_CASE("sleep, restarts and restored backups lose and double no alarm", "[ala
       if (event == 0) backup = encode_book("east", link.desk.book("east"));
       if (event == 1) link.desk.put("east", decode_book(backup)->second);
       if (event == 2) link.restart_agent();
-      if (event == 3) link.journal = AlarmJournal(link.journal.alarms(), 0);
+      if (event == 3) link.journal = AlarmJournal(link.journal.alarms());
       // With the first seeds, the laptop sleeps for the whole week.
       if (event == 4 || seed < 2) link.is_awake = seed >= 2 && !link.is_awake;
       if (event == 1 || event == 4) link.connect();
@@ -102,66 +105,73 @@ TEST_CASE("sleep, restarts and restored backups lose and double no alarm", "[ala
   }
 }
 
-TEST_CASE("a new card with an earlier clock is heard", "[alarms]") {
+TEST_CASE("a new card with an earlier clock is heard, and doubles no alarm", "[alarms]") {
   Link link;
   link.raise(run_at(0, 5));
   link.step();
-  link.journal = AlarmJournal({"j"}, 0);
+  link.journal = AlarmJournal({"j"});
   link.clock_error_s = -100 * kDayS;
+  link.raise(run_at(1, 4));
   link.raise(run_at(100, 5));
   link.restart_agent();
   link.step();
   CHECK(link.starts().size() == 2);
+  CHECK(link.notices == 2);
 }
 
-TEST_CASE("a broken machine costs a message an hour, and a quiet one none", "[alarms]") {
+TEST_CASE("24 starts a day never wait, however the ends and states use the link", "[alarms]") {
+  for (const std::uint32_t length : {2U, 17U, 57U}) {
+    Link link;
+    for (int day = 0; day < 10; ++day) {
+      for (int fault = 0; fault < 24; ++fault) {
+        link.journal.set_watch(fault % 2 == 0 ? AlarmWatch::NoNewRows : AlarmWatch::Running);
+        REQUIRE(link.play_fault(length));
+      }
+      while (link.minutes % kDayMin != 0) link.step();
+    }
+  }
+}
+
+TEST_CASE("an alarm that goes on after its answer is as urgent as a new one", "[alarms]") {
+  Link link;
+  for (int fault = 0; fault < 20; ++fault) link.play_fault(2);
+  const std::int64_t first = link.minutes;
+  link.raise(run_at(first, 4), true);
+  link.step();
+  link.desk.put(
+      "east", *link.desk.with_mark("east", {.from = minute(first), .to = minute(first + 4)}, kNow));
+  const std::size_t before = link.notices;
+  link.raise(run_at(first, 6), true);
+  link.step();
+  CHECK(link.notices == before);
+  link.raise(run_at(first, 7), true);
+  link.step();
+  CHECK(link.notices == before + 1);
+}
+
+TEST_CASE("the coordinator says what a board's limit delays", "[alarms]") {
+  Link link;
+  for (int fault = 0; fault < 4; ++fault) link.play_fault(2);
+  CHECK(link.delay().empty());
+  for (int fault = 0; fault < 16; ++fault) link.play_fault(2);
+  CHECK(link.delay().contains("new alarms still arrive at once"));
+  while (link.play_fault(2)) continue;
+  CHECK(link.delay().contains("even new alarms wait"));
+  for (std::int64_t i = 0; i < 2 * kDayMin; ++i) link.step();
+  CHECK(link.delay().empty());
+  CHECK(link.starts().size() == link.journal.alarms().alarms.size());
+}
+
+TEST_CASE("a flapping machine costs under 0.75 MB a month, and a quiet one nothing", "[alarms]") {
+  // Encryption and framing, the headers of TCP over IPv6, and those of its acknowledgement.
+  constexpr std::size_t kOverheadBytes = 42 + 72 + 72;
   Link link;
   while (link.minutes < 100) link.step();
   CHECK(link.messages + link.states == 0);
-  std::ofstream(alarm_lock_path(link.path)).put('\n');
-  std::optional<ProcessLock> service;
-  for (std::int64_t i = 0; i < 3 * kDayMin; ++i) {
-    if (i % 5 == 0) link.raise(run_at(i, 3, "fault " + std::to_string(i % 7)));
-    if (service) {
-      service.reset();
-    } else {
-      service = *ProcessLock::take(alarm_lock_path(link.path));
-    }
-    link.step();
-  }
-  CHECK(link.messages <= 4 + 72);
-  CHECK((link.states > 70 && link.states <= 4 + 72));
-  CHECK(link.bytes * 10 < 300'000);  // for a month
-  CHECK(link.starts().size() == 150);
-}
-
-TEST_CASE("peers of 0.12 get no message and no field about alarms", "[alarms]") {
-  Link link;
-  link.raise(run_at(0, 5));
-  link.sender.connected();
-  link.sender.take_offers(ModelOffers{"east"});
-  link.step();
-  CHECK(link.messages == 0);
-
-  for (const std::uint16_t version : {kJobVersionOldest, kJobVersion}) {
-    Connections connections;
-    Deployments deployments;
-    OfferServer server(connections, deployments);
-    server.use_desk(link.desk);
-    Hello hello;
-    hello.name = "east";
-    hello.job_version = version;
-    hello.takes_models = true;
-    REQUIRE(connections.note(Instant(), PeerMessage{"peer", hello}, Duration()) != nullptr);
-    server.greet("peer", "", hello, kNow);
-    const ModelOffers offers = std::get<SendOffers>(server.take_actions().at(0)).offers;
-    const bool is_new = version >= kJobVersionOfAlarms;
-    CHECK((offers == ModelOffers{.name = "east", .takes_alarms = is_new}));
-    CHECK(encode_model_message(offers).size() <=
-          encode_model_message(ModelOffers{"east"}).size() + 16);
-    CHECK(alarm_source(deployments, link.desk, "east").silences.at(0).cause ==
-          (is_new ? "no_model" : "old_release"));
-  }
+  while (link.minutes < 30 * kDayMin) link.play_fault(26);  // 50 a day, as the daily limit allows
+  CHECK(link.messages <= 1 + 48 + 30 * 32);
+  CAPTURE(link.messages, link.bytes);
+  CHECK(link.bytes + link.messages * kOverheadBytes < 750'000);
 }
 
 }  // namespace signet::alarm_tests

@@ -1,51 +1,14 @@
 #include <filesystem>
 #include <fstream>
 
-#include "agent/label/mark_checks.hpp"
-#include "agent/label/mark_files.hpp"
+#include "core/input/periods/log_periods.hpp"
 #include "core/input/periods/log_times.hpp"
 #include "core/input/sources.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
-#include "tests/alarms/some_alarms.hpp"
-#include "tests/core/platform/temporary_folder.hpp"
+#include "tests/alarms/marked_board.hpp"
 
 namespace signet::alarm_tests {
-
-/// A board whose log has two machines for five hours.
-struct MarkedBoard {
-  test::TemporaryFolder folder;
-  AgentConfig config;
-  std::vector<Mark> marks;
-  std::uint64_t number = 0;
-
-  MarkedBoard() {
-    config.name = "east";
-    config.data_path = write_log("log.csv");
-  }
-  std::string write_log(const std::string& name, const std::string& zone = "") const {
-    std::ofstream log(folder / name);
-    log << "time,pump,flow\n";
-    for (int i = 0; i < 600; ++i)
-      log << log_time_text(minute(i / 2)) << zone << (i % 2 == 0 ? ",a," : ",b,") << i % 7 << "\n";
-    return folder / name;
-  }
-  MarkOutcome take(const MarkOrder& order) {
-    Mark mark = typed(order);
-    mark.number = ++number;
-    settle({&mark, 1});
-    return marks.back().outcome;
-  }
-  void settle(std::span<const Mark> received, const std::optional<Job>& job = {}) {
-    settle_marks(marks, received, config, folder.path(), job);
-    REQUIRE(save_marks(marks, config, folder.path()));
-    CHECK((read_marks(config, folder.path()) == marks));
-  }
-  std::string table(const std::string& name = "model.periods") const {
-    const auto text = read_file(folder / name);
-    return text ? to_text(*text) : "";
-  }
-};
 
 Job job_with_groups() {
   Job job;
@@ -159,6 +122,65 @@ TEST_CASE("a mark goes to the log of its job, which private jobs read without it
   CHECK(tables(spec, other) == 1);
   CHECK(tables(spec, board.config.data_path) == 0);
   CHECK(tables(with_independent_rows(spec), other) == 0);
+}
+
+TEST_CASE("a mark without a class leaves out only the rows that no other period has", "[alarms]") {
+  MarkedBoard board;
+  std::ofstream(board.folder / "log.labels")
+      << "from,to,label\n2026-03-01 03:00,2026-03-01 03:10,leak\n";
+  CHECK(board.take({"", "2026-03-01 01:00", "2026-03-01 01:10", "clog"}) == MarkOutcome::Taken);
+  CHECK(board.take({"", "2026-03-01 00:30", "2026-03-01 04:00", ""}) == MarkOutcome::Taken);
+  CHECK(board.take({"", "2026-03-01 02:00", "2026-03-01 02:10", "normal"}) == MarkOutcome::Taken);
+  CHECK(board.take({"", "2026-03-01 02:05", "2026-03-01 02:15", "clog"}) == MarkOutcome::Overlap);
+
+  board.config.further_periods = mark_tables(board.config, board.folder.path());
+  Source log{board.config.data_path};
+  log.period_tables = {board.folder / "log.labels", board.folder / "model.periods"};
+  LogPeriods periods(DataSpec(), {&log, 1}, board.config.own_files(plain_files()),
+                     LogPeriods::Use::Labels);
+  REQUIRE(periods.problem());
+  PeriodFinder finder = periods.finder_of(log);
+  std::string labels;
+  for (const int at : {10, 40, 65, 125, 185, 200}) {
+    const auto period = periods.match(finder, written_time(minute(at)), "");
+    REQUIRE(period);
+    labels += (*period == nullptr ? "-" : (*period)->label) + ";";
+  }
+  CHECK(labels == "-;;clog;normal;leak;;");
+}
+
+TEST_CASE("a batch of corrections is decided in its order", "[alarms]") {
+  MarkedBoard board;
+  std::vector<Mark> batch;
+  for (const MarkOrder& order :
+       std::vector<MarkOrder>{{"", "2026-03-01 01:00", "2026-03-01 02:00", "clog"},
+                              {"", "2026-03-01 01:30", "2026-03-01 02:00", "leak"},
+                              {"", "2026-03-01 01:00", "2026-03-01 01:30", "clog"},
+                              {"", "2026-03-01 01:30", "2026-03-01 02:00", "leak"},
+                              {"", "2026-03-01 01:00", "2026-03-01 01:40", "jam"}}) {
+    batch.push_back(typed(order));
+    batch.back().number = batch.size();
+  }
+  board.settle(batch);
+  CHECK(board.table() ==
+        "from,to,label\n2026-03-01 01:00:00,2026-03-01 01:30:00,clog\n"
+        "2026-03-01 01:30:00,2026-03-01 02:00:00,leak\n");
+  CHECK(board.marks.back().outcome == MarkOutcome::Overlap);
+}
+
+TEST_CASE("a board with 5,000 marks refuses a further one, and drops none", "[alarms]") {
+  MarkedBoard board;
+  for (std::int64_t i = 0; std::cmp_less(i, kBoardMarksMax); ++i)
+    board.marks.push_back({.number = ++board.number,
+                           .from = minute(-2 * i - 2),
+                           .to = minute(-2 * i - 1),
+                           .label = "clog",
+                           .outcome = MarkOutcome::Taken});
+  Mark further = typed({"", "2026-03-01 01:00", "2026-03-01 02:00", "clog"});
+  further.number = ++board.number;
+  board.settle({&further, 1});
+  CHECK(board.marks.back().outcome == MarkOutcome::Full);
+  CHECK(board.marks.size() == kBoardMarksMax + 1);
 }
 
 }  // namespace signet::alarm_tests

@@ -35,7 +35,7 @@ AlarmBook full_book(std::int64_t now) {
   }
   desk.receive("", {now, {job}}, now);
   desk.report("", {.models = {{.job = "pumps", .watch = AlarmWatch::Running}},
-                   .marks = {desk.book("").marks.back().number}});
+                   .marks = {desk.book("").marks.marks.back().number}});
   return desk.book("");
 }
 
@@ -45,7 +45,7 @@ void write_fleet(std::size_t boards) {
   DeploymentRecord record;
   for (std::size_t i = 0; i < boards; ++i) {
     const std::string name = "board-" + std::to_string(i);
-    record.boards[name] = {.software = "signet", .heard = now, .knows_alarms = true};
+    record.boards[name] = {.software = "signet", .heard = now};
     SIGNET_CHECK(AlarmFolder(".").save(name, book), "the folder is writable");
   }
   SIGNET_CHECK(write_file_atomically(kDeploymentsFile, view_bytes(deployments_text(record))),

@@ -33,7 +33,7 @@ StatusAnswer status_with(double false_alarms) {
   return status;
 }
 
-BoardModelsAnswer board(const char* name, std::optional<AlarmReport> alarms) {
+BoardModelsAnswer board(const char* name, std::optional<ModelAlarms> alarms) {
   ModelAnswer model{.job = "pumps",
                     .state = ModelState::Current,
                     .id = "2",
@@ -62,7 +62,7 @@ TEST_CASE("terminals lead with the count of false alarms, and have no accuracy",
   for (const std::string& text : results)
     CHECK(words_missing(text, {"false alarms", "0 of 3,240"}) == "");
 
-  std::vector boards{board("east", AlarmReport()), board("west", std::nullopt)};
+  std::vector boards{board("east", ModelAlarms{0}), board("west", std::nullopt)};
   name_runs(runs, boards);
   AgentAnswer agent;
   agent.holdout_samples = 1080;
@@ -100,7 +100,7 @@ TEST_CASE("a list of runs has the weakest recall beside the false alarms", "[cli
 TEST_CASE("pipes keep the rows and columns of a job for faults", "[cli]") {
   const StatusAnswer status = status_with(0);
   const std::vector runs{with_figures({"2"}, status, {})};
-  std::vector boards{board("east", AlarmReport())};
+  std::vector boards{board("east", ModelAlarms{0})};
   name_runs(runs, boards);
   CHECK_FALSE(runs[0].is_untested);
   CHECK(words_missing(runs_table(runs, {}), {"TRIVIAL", "100.00 %  100.00 %  east: 100.00 %"}) ==
@@ -114,21 +114,18 @@ TEST_CASE("pipes keep the rows and columns of a job for faults", "[cli]") {
 }
 
 TEST_CASE("the models have each board's alarms, its share left out, or its silence", "[cli]") {
-  const std::vector boards{board("east", AlarmReport{3, {}, 0}), board("north", std::nullopt),
-                           board("west", AlarmReport{12, {{"clog\xc2\x9b", 2, 1}}, 734})};
-  const char* const alarms =
-      "pumps: unanswered alarms: 'clog?\?' on 'west' (2 of the last 7 days of its log, the "
-      "newest 1 day before its end)\n";
+  const std::vector boards{board("east", ModelAlarms{3, {}, 0}), board("north", std::nullopt),
+                           board("west", ModelAlarms{12, {{"clog\xc2\x9b", 2, 1, 3}}, 734})};
+  const char* const alarms = "pumps: unanswered alarms: 'clog?\?' on 'west' (3 alarms)";
   const char* const last_week =
       "pumps: the model in use names a fault in 73.4 % of the last week's rows on 'west', "
       "0.0 % on 'east' (including real faults, but not answered rows)\n";
   for (const TextLayout layout : {TextLayout(), kTerminal}) {
     const std::string text = models_table(boards, layout);
-    CHECK(words_missing(
-              text,
-              {alarms, last_week, "run `signet alarms`, or `sudo signet-agent label` on 'west'\n",
-               "pumps: rows near alarms are left out: 12 % on 'west', 3 % on 'east'\n",
-               "pumps: alarms are not reported by 'north';"}) == "");
+    CHECK(words_missing(text,
+                        {alarms, last_week, "run `signet alarms west`\n",
+                         "pumps: rows near alarms are left out: 12 % on 'west', 3 % on 'east'\n",
+                         "pumps: alarms are not reported by 'north';"}) == "");
     CHECK(text.find("--new-normal") == std::string::npos);
   }
   StatusAnswer status = status_with(0);

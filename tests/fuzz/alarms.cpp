@@ -5,6 +5,7 @@
 #include "agent/label/mark_files.hpp"
 #include "agent/label/table_edit.hpp"
 #include "coordinator/control/alarm_protocol.hpp"
+#include "coordinator/control/notices.hpp"
 #include "core/base/check.hpp"
 #include "tests/fuzz/input.hpp"
 #include "tests/fuzz/targets.hpp"
@@ -21,20 +22,20 @@ void check_desk(const AlarmDesk& desk) {
   ModelOffers offers{"ada"};
   desk.complete(offers);
   SIGNET_CHECK(decode_model_message(encode_model_message(offers)), "a board can read its offers");
-  const std::array sources{alarm_source(Deployments(), desk, "ada")};
+  const std::array sources{alarm_source(Deployments(), desk, "ada", kNow)};
   SIGNET_CHECK(read_alarms(alarms_answer(*answer_alarms(sources, {}, kNow))) &&
                    read_marks_answer(marks_answer(*answer_marks(sources, "ada"))),
                "a client can read the answers");
 }
 
-/// The message is also the file of a prediction service.
+/// The message is also the file of a watcher.
 void take_alarms(const BoardAlarms& news, AlarmDesk& desk) {
   desk.receive("ada", news, kNow);
   for (const AlarmsOfJob& job : news.jobs) {
-    AlarmJournal journal(job, 1000 * kNow);
+    AlarmJournal journal(job);
     for (const BoardAlarm& run : job.alarms) journal.add(run, 1000 * kNow);
     SIGNET_CHECK(decode_model_message(encode_model_message(BoardAlarms{0, {journal.alarms()}})),
-                 "the agent can read what the service saves");
+                 "the agent can read what the watcher saves");
   }
 }
 
@@ -47,6 +48,13 @@ void take_marks(const ModelOffers& offers) {
     const std::size_t lines = table ? table->periods.size() : 0;
     SIGNET_CHECK(lines <= 1, "no text of a mark becomes a second line");
   }
+}
+
+/// The desk takes a part only after a report that announces it.
+void return_marks(const BoardMarks& part, AlarmDesk& desk) {
+  desk.report("ada", {.marks = {part.until, {}, part.digest}});
+  desk.receive("ada", part, kNow);
+  desk.forget("ada", {1000 * kNow, 0});
 }
 
 BoardAlarms some_alarms() {
@@ -80,6 +88,7 @@ void fuzz_alarms(ByteView input) {
     if (const auto* news = std::get_if<BoardAlarms>(&*message)) take_alarms(*news, desk);
     if (const auto* report = std::get_if<ModelReport>(&*message)) desk.report("ada", *report);
     if (const auto* offers = std::get_if<ModelOffers>(&*message)) take_marks(*offers);
+    if (const auto* part = std::get_if<BoardMarks>(&*message)) return_marks(*part, desk);
   }
   if (const auto book = decode_book(input)) desk.put("ada", book->second);
   if (const auto request = read_alarm_request(to_text(input)); request && *request)
@@ -87,6 +96,7 @@ void fuzz_alarms(ByteView input) {
       if (const auto mark = mark_of(*order))
         if (const auto book = desk.with_mark("ada", *mark, kNow)) desk.put("ada", *book);
   if (desk.books() != start.books()) check_desk(desk);
+  static_cast<void>(Notices::read(to_text(input)));
   static_cast<void>(read_alarms(to_text(input)));
   static_cast<void>(read_marks_answer(to_text(input)));
 }
@@ -98,10 +108,12 @@ std::vector<Bytes> alarms_seeds() {
   desk.complete(offers);
   const ModelReport report{.models = {{.job = "pumps", .watch = AlarmWatch::Stopped, .log = 2}},
                            .marks = {1000 * kNow, {{1000 * kNow, MarkOutcome::NoRows}}}};
-  const std::array sources{alarm_source(Deployments(), desk, "ada")};
+  const std::array sources{alarm_source(Deployments(), desk, "ada", kNow)};
   return {encode_model_message(some_alarms()),
           encode_model_message(offers),
           encode_model_message(report),
+          encode_model_message(BoardMarks{1000 * kNow, digest_of_marks({}), 0, offers.marks}),
+          bytes_of(Notices().saved_text()),
           encode_book("ada", desk.book("ada")),
           bytes_of(alarm_request_text(some_order())),
           bytes_of(alarm_request_text(AlarmsQuestion{})),

@@ -26,7 +26,7 @@ void fuzz_offers(ByteView input) {
 std::vector<Bytes> offers_seeds() {
   const ModelOffer offer{7, "room", RunId{3}, "2", 99, 1000, 400};
   BoardModel model{"room", 7, OfferOutcome::Declined, "it is worse", RunId{2}, "1", 1000};
-  model.alarms = {12, {{"clog", 3, 1}}};
+  model.alarms = {12, 37};
   const DeploymentRecord record{{{offer, "runs/2/offered", "name = \"room\"\n"}},
                                 {{"ada", {"signet 0.3", 1000, ModelSupport::Offers, {model}}}}};
   return {encode_model_message(ModelOffers{"ada", RunId{3}, 5, {offer}}),

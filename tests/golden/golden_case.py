@@ -1,6 +1,7 @@
 """Compares today's answers with those of a release."""
 from __future__ import annotations
 
+import copy
 import json
 import math
 import unittest
@@ -17,6 +18,16 @@ def answers_of(folder: Path) -> Any:
     """Without the paths of models, which `signet` shows only while the files are there."""
     return json.loads((folder / "answers.json").read_text(), object_pairs_hook=lambda pairs: {
         key: value for key, value in pairs if not (key in ("model", "best_model") and value)})
+
+
+def without_counted_alarms(answer: Any) -> Any:
+    """Up to 0.13, the boards counted their alarms in each run. Their watchers find these again when they are back."""
+    answer = copy.deepcopy(answer)
+    for job in answer.get("jobs", []):
+        job["problems"] = [one for one in job["problems"] if one["problem"] != "unanswered_alarms"]
+    for model in (model for board in answer.get("boards", []) for model in board["models"] if model.get("alarms")):
+        model["alarms"]["classes"] = []
+    return answer
 
 
 class GoldenTest(unittest.TestCase):

@@ -36,6 +36,17 @@ inline void check_nothing_is_lost(const Json& now, const Json& before,
   }
 }
 
+/// Without what a board has reported for 0.13 and earlier alone: the coordinator now counts the
+/// alarms in its own list, and all its peers know alarms.
+inline Json without_retired_reports(Json deployments) {
+  for (Json& board : deployments["boards"]) {
+    board.erase("knows_alarms");
+    for (Json& model : board["models"])
+      if (model.contains("alarms") && model["alarms"].is_object()) model["alarms"].erase("classes");
+  }
+  return deployments;
+}
+
 /// Deployments of version 1 have each board of a job as a number and under "board_details", where
 /// four findings have other places than now.
 inline void check_deployments_are_whole(const std::string& text) {
@@ -49,7 +60,7 @@ inline void check_deployments_are_whole(const std::string& text) {
     reference["good_time"] = Json(reference["time"]);
     job.update(reference);
   }
-  Json before = parse_json(text);
+  Json before = without_retired_reports(parse_json(text));
   REQUIRE(before["version"] == 1);
   before.erase("version");
   for (Json& board : before["boards"])

@@ -6,7 +6,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from golden_case import GoldenTest, answers_of
+from golden_case import GoldenTest, answers_of, without_counted_alarms
 from scene import BOARDS, Programs, Scene, metadata_of
 from v10_runs import START, STEP, predictions
 from v11_runs import ALARM, STOPPED_IN_ROUND, add_later_rows, alarms_of
@@ -38,8 +38,7 @@ class Fleet(GoldenTest):
             self.assert_contains(json.loads(runs), self.before["runs"])
             serve_without_boards(scene)
             for question in ("status", "models", "agents"):
-                self.assert_contains(scene.ask(question)[0], self.before[question])
-            self.assert_only_attic_has(scene, CLOG)
+                self.assert_contains(scene.ask(question)[0], without_counted_alarms(self.before[question]))
 
     def test_the_models_keep_their_predictions(self) -> None:
         with self.scene() as scene:

@@ -26,7 +26,7 @@ TEST_CASE("the result of a run with an alarm of version 11 is read whole", "[gol
   check_nothing_is_lost(parse_json(to_text(now)), parse_json(to_text(before)));
 }
 
-TEST_CASE("the deployments of version 11 keep their reports of alarms", "[golden][store]") {
+TEST_CASE("the deployments of version 11 keep the shares of their alarms", "[golden][store]") {
   const std::string before = to_text(golden_bytes("v11/serve/signet.deployments"));
   REQUIRE(before.find("newest_age_days") != std::string::npos);
   golden::check_deployments_are_whole(before);

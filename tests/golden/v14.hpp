@@ -202,7 +202,6 @@ inline ModelOffers offers() {
       {{kOffer, "photos", kOtherRun, "6", 0xfedcba9876543210, 9000, 800, true, false},
        {kOffer + 1, "power", kRun, "7", 0xbeef, 400, 0, false, true, OfferReview::Declined, 1.5}},
       {"doors", "trial"}};
-  made.takes_alarms = true;
   made.saved_alarms = {{"odd", 5}, {"pumps", kOffer}};
   made.marks_after = 40;
   made.marks = {{41, "pumps", kZonedNoon, kZonedEvening, "clog", "left", "pump"},
@@ -244,7 +243,7 @@ inline BoardModel board_model() {
   made.data_age_days = 4;
   made.left_out_percent = 12;
   made.loses_to_trivial = true;
-  made.alarms = AlarmReport{12, {{"clog", 3, 1}, {"leak", 1, 6}}, 37};
+  made.alarms = AlarmReport{12, 37};
   made.check = OfferCheck::WorseNight;
   made.uncompared = true;
   made.watch = AlarmWatch::WithoutRows;

@@ -66,7 +66,7 @@ TEST_CASE("the deployments of version 14 keep their offers, reports and historie
           "[golden][store]") {
   const std::string text = to_text(golden_bytes("v14/serve/signet.deployments"));
   const Json now = parse_json(deployments_text(value_of(read_deployments(text))));
-  const Json before = parse_json(text);
+  const Json before = golden::without_retired_reports(parse_json(text));
   for (const char* key : {"last_id", "offers", "boards", "jobs", "schedules"})
     golden::check_nothing_is_lost(now.at(key), before.at(key), key);
 }

@@ -80,11 +80,12 @@ class Pump:
 class AlarmCase(FleetCase):
     command = ("serve",)
     window = 1  # rows
+    start = NEW_YEAR
 
     def begin(self, step_minutes=1, rows=3 * DAY, settings="", rests=0):
         """East has had one clog, which is marked."""
         self.open()
-        self.pumps = {name: Pump(name, self.fleet.log(name), step_minutes) for name in ("east", "west")}
+        self.pumps = {name: Pump(name, self.fleet.log(name), step_minutes, self.start) for name in ("east", "west")}
         self.east, self.west = self.pumps.values()
         self.east.run(840)
         clog = self.east.run(60, "clog")
@@ -136,9 +137,12 @@ class AlarmCase(FleetCase):
             self.assertGreaterEqual(self.named(board, "normal", "normal"), 197, f"{board}, {when}")
 
     def alarms(self, board):
-        """The days and the age of each class."""
+        """The days with unanswered alarms of each class."""
         report = self.fleet.models().get(board, {}).get("alarms")
-        return report and {one["name"]: (one["days"], one["newest_age_days"]) for one in report["classes"]}
+        return report and {one["name"]: one["days"] for one in report["classes"]}
+
+    def await_days(self, **expected):
+        wait_for(f"the alarms {expected}", lambda: {board: self.alarms(board) for board in expected} == expected, 0.1)
 
     def first_rows(self, board):
         return json.loads(labels(self.fleet.path(board, "model.j.safetensors")).get("first_rows_ms", "null"))
@@ -167,27 +171,27 @@ class TwoWeeks(AlarmCase):
         self.assertEqual(first_rows, span_of(3 * DAY))
 
         self.pass_day(west="clog")
-        self.assertEqual((self.alarms("east"), self.alarms("west")), ({}, {"clog": (1, 0)}))
+        self.await_days(east={}, west={"clog": 1})
         self.assertEqual(self.fleet.models()["west"]["alarms"]["left_out_percent"], 25)
         self.assertIn("unanswered alarms: 'clog' on 'west'", self.said)
         self.check_last_week("west", 4 * DAY)
         self.assertFalse(self.fleet.health()["healthy"])
-        self.assertEqual(self.fleet.health()["problems"][0]["command"], "sudo signet-agent label")
+        self.assertEqual(self.fleet.health()["problems"][0]["command"], "signet alarms")
 
         self.fleet.agents["west"].kill()
         self.fleet.coordinator.stop(signal.SIGKILL)
         self.fleet.serve()
-        self.assertEqual(self.alarms("west"), {"clog": (1, 0)})
+        self.await_days(west={"clog": 1})
         self.pass_day()
         self.west.rotate()
         self.pass_day(west="clog")
-        self.assertEqual(self.alarms("west"), {"clog": (2, 0)})
+        self.await_days(west={"clog": 2})
 
         self.fleet.ask("deploy", "1", "--force")
         self.assertEqual({model["id"] for model in self.fleet.decisions().values()}, {"1"})
-        self.assertEqual(self.alarms("west"), {"clog": (2, 0)})
+        self.await_days(west={"clog": 2})
         self.pass_day()
-        self.assertEqual(self.alarms("west"), {"clog": (2, 1)})
+        self.await_days(west={"clog": 2})
 
         self.pumps["north"] = Pump("north", self.fleet.log("north"), start=self.east.time - datetime.timedelta(days=1))
         self.pumps["north"].day()
@@ -195,7 +199,7 @@ class TwoWeeks(AlarmCase):
         self.fleet.decisions()
         self.pass_day()
         self.pass_day(north="clog", east="flush")
-        self.assertEqual((self.alarms("north"), self.alarms("east")), ({"clog": (1, 0)}, {"clog": (1, 0)}))
+        self.await_days(north={"clog": 1}, east={"clog": 1})
 
         self.assertIn("as 'normal'", self.answer_first_alarm("east", "dismiss"))
         self.assertIn("as 'clog'", self.answer_first_alarm("north", "confirm"))
@@ -203,7 +207,11 @@ class TwoWeeks(AlarmCase):
         self.assertLessEqual(self.named("east", "flush", "clog"), 20)
         for _ in range(7):  # data.keep drops the first rows of west
             self.pass_day()
-        self.assertEqual([self.alarms(board) for board in self.pumps], [{}, {}, {}])
+        self.await_days(east={}, west={"clog": 2}, north={})
+        self.assertFalse(self.fleet.health()["healthy"])
+        for command in self.fleet.ask("alarms", "west")["boards"][0]["leave_out"]:
+            self.fleet.ask(*shlex.split(command)[1:])
+        self.assertEqual(self.alarms("west"), {})
         self.assertTrue(self.fleet.health()["healthy"])
         self.assertEqual(self.first_rows("west"), first_rows)
 
@@ -254,7 +262,7 @@ class LostFiles(AlarmCase):
         self.check_alarm()
 
     def check_alarm(self) -> None:
-        self.assertEqual((self.alarms("east"), self.alarms("west")), ({}, {"clog": (1, 0)}))
+        self.await_days(east={}, west={"clog": 1})
 
     def lose_models(self, board: str) -> None:
         self.fleet.switch_off(board)
@@ -278,6 +286,7 @@ class LostFiles(AlarmCase):
         write(self.fleet.path("job.toml"), content(self.fleet.path("job.toml")).decode().replace('"j"', '"k"'))
         self.night()
         self.assertEqual(json.loads(labels(self.fleet.model("west", "k"))["first_rows_ms"]), first_rows)
+        wait_for("the alarm", lambda: self.fleet.models("k")["west"]["alarms"]["classes"], 0.05)
         report = self.fleet.models("k")["west"]["alarms"]
         self.assertEqual([one["name"] for one in report["classes"]], ["clog"])
         self.assertEqual(report["left_out_percent"], 26)  # 1,440 of 5,753 windows, rounded up
@@ -313,7 +322,7 @@ class Groups(AlarmCase):
         write_logs()
         self.night()
         report = self.fleet.models()["west"]["alarms"]
-        self.assertEqual((self.alarms("west"), self.first_rows("west")), ({"clog": (1, 1)}, span_of(2 * DAY)))
+        self.assertEqual((self.alarms("west"), self.first_rows("west")), ({"clog": 1}, span_of(2 * DAY)))
         self.assertEqual(report["left_out_percent"], 13)  # one day of eight
         self.assertAlmostEqual(report["unanswered_in_1000"], 1000 * 150 / (8 * DAY), delta=2)
         self.assertNotIn("backwards", self.fleet.agents["west"].text())
@@ -327,7 +336,7 @@ class Exceptions(AlarmCase):
         self.fleet.switch_off("east")
         self.west.day("clog")
         self.assertNotEqual(self.fleet.signet("start", "job.toml", "--wait").returncode, 0)
-        wait_for("the report", lambda: self.alarms("west") == {"clog": (1, 0)}, 0.1)
+        self.await_days(west={"clog": 1})
 
     def test_a_board_whose_alarms_leave_few_rows_has_no_shrunken_log(self) -> None:
         self.begin(settings=f"data.keep = {3 * DAY}")
@@ -345,22 +354,22 @@ class Exceptions(AlarmCase):
         change, _ = self.west.run(2500, "new valve")
         self.fleet.await_boards()
         self.fleet.signet("start", "job.toml", "--wait")
-        wait_for("the report", lambda: self.alarms("west") == {"clog": (2, 0)}, 0.05)
+        self.await_days(west={"clog": 2})
         self.assertIn("alarms of the model in use are unanswered", self.fleet.agents["west"].text())
         problems = {one["problem"]: one for one in self.fleet.health()["problems"]}
         self.assertEqual(problems["only_alarms"]["boards"], ["west"])
         self.assertIn("unanswered alarms leave no normal rows: 'west'", self.fleet.signet("status").stdout)
-        self.assertIn("signet-agent label", problems["only_alarms"]["remedy"] + problems["only_alarms"]["command"])
+        self.assertEqual(problems["only_alarms"]["command"], "signet alarms")
         # As the guide advises after a new set point: a closed end, and the older rows left out.
         self.assertIn("marked 2500 rows as 'normal'", self.answer_first_alarm("west", "dismiss"))
         self.label("west", str(NEW_YEAR), change, "")
         self.night()
-        self.assertEqual(self.alarms("west"), {})
+        self.await_days(west={})
         self.assertTrue(self.fleet.health()["healthy"])
         self.assertGreaterEqual(self.named("west", "new valve", "normal"), 190)
         self.west.run(100, "clogged new valve")
         self.night()
-        self.assertEqual(self.alarms("west"), {"clog": (1, 0)})
+        self.await_days(west={"clog": 1})
 
     def test_an_edited_job_keeps_the_first_rows(self):
         self.begin()
@@ -373,18 +382,19 @@ class Exceptions(AlarmCase):
         self.night()
         self.assertNotIn("celsius", labels(self.fleet.model("west"))["features"])
         self.check_knowledge("after the edit")
-        self.assertEqual((self.first_rows("west"), self.alarms("west")), (first_rows, {"clog": (1, 0)}))
+        self.assertEqual(self.first_rows("west"), first_rows)
+        self.await_days(west={"clog": 1})
 
     def test_a_board_with_a_privacy_budget_reports_no_alarms(self):
         self.begin()
         self.night()
         self.pass_day(west="clog")
-        self.assertEqual(self.alarms("west"), {"clog": (1, 0)})
+        self.await_days(west={"clog": 1})
         self.fleet.switch_off("west")
         with open(self.fleet.path("west", "agent.toml"), "a", encoding="utf-8") as file:
             file.write("privacy.epsilon_max = 10\n")
         self.fleet.switch_on("west")
-        wait_for("a report without alarms", lambda: self.alarms("west") is None, 0.05)
+        wait_for("a report without alarms", lambda: self.fleet.models()["west"]["alarms_unknown"], 0.05)
         self.assertIn("alarms are not reported by 'west'", self.fleet.signet("models").stdout)
 
     def test_an_open_run_ends_the_first_rows_at_its_first_renewal(self):
@@ -399,7 +409,7 @@ class Exceptions(AlarmCase):
         self.assertEqual(self.first_rows("west"), span_of(3 * DAY))
         wait_for("the model", lambda: self.named("west", "clog", "clog") >= 170, 0.2)
         self.west.day("clog")
-        wait_for("the report", lambda: self.alarms("west") == {"clog": (1, 0)}, 0.2)
+        self.await_days(west={"clog": 1})
         self.assertIn("the training leaves out 25 % of the rows", self.fleet.agents["west"].text())
 
     def test_a_simulation_from_a_boards_model_leaves_out_the_same_rows(self):

@@ -17,7 +17,7 @@ from lifecycle_test import become_ordinary_user, copy_programs
 from processes import LONG_S, clean_environment, wait_for
 from retrained_fleet import RetrainedFleet, content, labels, write
 
-CONFIGURATION, REFUSED, FAILED = 3, 7, 8
+CONFIGURATION, REFUSED, FAILED, USELESS = 3, 7, 8, 12
 BUDGET = "privacy.epsilon_max = 5"
 JOB = {"name": '"j"', "data.format": '"csv"', "data.label": '"state"', "data.classes": '["empty", "busy"]',
        "round.agents": "1", "stop.rounds": "150", "state.durability": '"snapshot"', "privacy.epsilon": "3",
@@ -43,11 +43,11 @@ class Privacy(unittest.TestCase):
         write(self.fleet.log(board), text)
         self.fleet.switch_on(board, agent)
 
-    def train(self, changes: dict[str, str] | None = None, code: int = 0) -> str:
+    def train(self, changes: dict[str, str] | None = None, code: int = 0, options: tuple[str, ...] = ()) -> str:
         job = {**JOB, **(changes or {})}
         write(self.fleet.path("job.toml"), "".join(f"{key} = {value}\n" for key, value in job.items() if value))
         self.fleet.await_boards()
-        done = self.fleet.signet("start", "job.toml", "--wait")
+        done = self.fleet.signet("start", "job.toml", "--wait", *options)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
@@ -126,6 +126,9 @@ class Privacy(unittest.TestCase):
         self.assertRegex(fleet.signet("agents").stdout, rf"EPSILON LEFT.*\nfew +idle +{left} of 5")
         self.train({"round.agents": "3", "round.quorum": "3", "privacy.epsilon": str(left)})
         self.assertEqual(fleet.ask("status")["round"], 150)
+        wait_for("the spent budgets", lambda: not fleet.health()["healthy"], 0.03)
+        problem, = fleet.health()["problems"]
+        self.assertEqual((problem["problem"], problem["boards"]), ("spent_budget", ["few", "many", "noise"]))
 
         fleet.switch_off("few")
         fleet.ask("forget", "few")
@@ -134,10 +137,23 @@ class Privacy(unittest.TestCase):
         fleet.serve()
         self.assertLess(self.budgets()["few"][2], 1)
         self.assertIn("spent their privacy budget", self.train({"privacy.epsilon": "8", "stop.rounds": "2"}, FAILED))
+        self.assertEqual([one["command"] for one in fleet.health()["problems"] if one["remedy"]], ["signet retire j"])
         write(fleet.path("few", "privacy.ledger"), "damaged")
         fleet.switch_on("few")
         wait_for("an unknown budget", lambda: self.budgets().get("few") == [5, None, None], 0.03)
         self.assertRegex(fleet.signet("agents").stdout, r"few .* \? of 5")
+
+    def test_a_run_without_test_data_says_so_and_a_rollback_is_named(self) -> None:
+        fleet = self.open()
+        self.add("a", rows(3000), "")
+        os.mkdir(fleet.path("tests"))
+        write(fleet.path("tests", "test.csv"), rows(500))
+        for _ in range(2):
+            self.train(options=("--data", "tests"))
+        fleet.ask("deploy", "1", "--force")
+        wait_for("the rollback", lambda: "but rolled back to run 1" in fleet.health()["text"], 0.03)
+        self.assertIn("because the run had no test data", " ".join(self.train(code=USELESS).split()))
+        self.assertIn("with --data", fleet.health()["problems"][0]["remedy"])
 
     def test_doctor_check_and_the_agent_agree(self) -> None:
         fleet = self.open()

@@ -129,7 +129,7 @@ class Figures(FleetCase):
         self.assertIn("--new-normal", self.start(code=FAILED))
         self.fleet.ask("deploy", "3", "a", "--new-normal")
         self.assertEqual(self.fleet.decisions()["a"]["left_out_percent"], 0)
-        self.assertNotIn("anomal", self.start())
+        self.assertNotRegex(self.start(), "lasting anomaly|are anomalies")
         self.assertEqual(flagged(1), 1)
         self.assertLess(flagged(0), 0.1)
 

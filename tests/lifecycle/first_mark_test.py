@@ -64,7 +64,7 @@ class FirstMark(FleetCase):
         self.assertNotIn("no fault is marked", said)
         self.assertIn(".labels:2: the period from 2025-03-02", self.fleet.agents["west"].text())
         [problem] = self.fleet.health()["problems"]
-        self.assertEqual(problem["command"], "sudo signet-agent label")
+        self.assertIn("`sudo signet-agent label` there names the file", problem["remedy"])
         self.assertIn(".labels:2: the period has no rows", self.on_west("label").stderr)
         self.table.unlink()
 
@@ -94,7 +94,7 @@ class FirstMark(FleetCase):
         self.restart_coordinator()
         self.fleet.await_boards()
         [problem] = [one for one in self.fleet.health()["problems"] if one["problem"] == "bad_run"]
-        self.assertIn("signet-agent label", problem["remedy"])
+        self.assertIn("signet label BOARD", problem["remedy"])
         self.assertNotIn("data.paths", problem["remedy"])
         self.fleet.switch_off("east")
         saved = [Path(self.fleet.path(pump, "model.j.job")) for pump in ("east", "west")]

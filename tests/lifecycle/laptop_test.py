@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The owner sees and answers alarms from the laptop, with real daemons and prediction services.
+"""The owner sees and answers alarms from the laptop, with real daemons.
 
     tests/lifecycle/laptop_test.py build/dev"""
 
@@ -15,7 +15,7 @@ from typing import Any
 
 from alarms_test import DAY, AlarmCase
 from processes import wait_for
-from retrained_fleet import Service, content, write
+from retrained_fleet import content, write
 from retraining_test import REFUSED, main
 
 USAGE = 2
@@ -27,15 +27,8 @@ class LaptopCase(AlarmCase):
     def open(self, *boards: str, **options: Any) -> None:
         super().open(*boards, keys=self.keys, **options)
 
-    def predict(self, board: str, job: str = "j") -> Service:
-        """Returns once the service follows the log."""
-        command = [self.fleet.program("signet-agent"), "predict", self.fleet.model(board, job), "--config",
-                   self.fleet.path(board, "agent.toml")]
-        logs = self.fleet.path("logs", f"predict-{board}-{len(os.listdir(self.fleet.path('logs')))}")
-        service = Service(command, self.fleet.path(board), logs)
-        self.addCleanup(service.stop, signal.SIGKILL)
-        wait_for("the prediction service", lambda: "waiting for new samples" in service.text())
-        return service
+    def await_watcher(self, board: str, job: str = "j") -> None:
+        wait_for("the watcher", lambda: self.fleet.models(job).get(board, {}).get("is_watched"), 0.05)
 
     def board(self, name: str) -> Any:
         return self.fleet.ask("alarms", name)["boards"][0]
@@ -107,10 +100,9 @@ class Week(LaptopCase):
         self.fleet.await_boards()
         self.assertEqual(self.fleet.signet("start", "odd.toml", "--wait").returncode, 0)
         self.fleet.decisions("odd")
-        self.predict("west", "odd")
-        wait_for("the service's report", lambda: self.causes("west") == ["no_service"], 0.1)
-        said = self.fleet.signet("alarms").stdout
-        self.assertRegex(said, r"no alarms.*\n\n.*do not report.*\n  east, west: .*predict@j`\n  east: .*predict@odd`")
+        for board in self.pumps:
+            self.await_watcher(board, "odd")
+        self.assertEqual(self.fleet.signet("alarms").stdout, "no alarms were reported in the last 7 days\n")
         self.assertEqual(self.named("east", "leak", "leak"), 0)
 
         self.sleep()
@@ -154,7 +146,7 @@ class Groups(LaptopCase):
         self.assertIn('group = "pump"', job)
         write(self.fleet.path("job.toml"), job)
         self.night()
-        self.predict("west")
+        self.await_watcher("west")
         with open(self.fleet.log("west"), "a", encoding="utf-8") as file:
             file.write(rows(2 * DAY, 2 * DAY + 300, range(2 * DAY + 60, 2 * DAY + 90)))
         alarm, = self.await_alarms("west", 1)
@@ -171,7 +163,6 @@ class Restarts(LaptopCase):
     def test_no_alarm_is_lost_or_doubled(self) -> None:
         self.begin()
         self.night()
-        service = self.predict("west")
         periods = [self.clog()]
         self.await_alarms("west", 1)
         self.sleep()
@@ -185,10 +176,8 @@ class Restarts(LaptopCase):
         shutil.rmtree(self.fleet.path("signet.alarms"))
         os.rename(self.fleet.path("backup"), self.fleet.path("signet.alarms"))
         self.fleet.agents["west"].kill()
-        service.stop(signal.SIGKILL)
-        self.predict("west")
         self.fleet.serve()
-        self.night()  # The service reads the old rows again for the new model.
+        self.night()  # The watcher reads the old rows again for the new model.
         periods.append(self.clog())
         for alarm, period in zip(self.await_alarms("west", 3), periods):
             self.assertEqual(alarm["class"], "clog")
@@ -244,10 +233,11 @@ class Restarts(LaptopCase):
     def test_a_board_with_a_privacy_limit_sends_no_alarm_and_takes_no_mark(self) -> None:
         self.begin()
         self.night()
-        self.fleet.switch_off("west")
-        self.predict("west")
+        self.sleep()
         period = self.clog()
         self.await_saved("west", "j", "clog")
+        self.fleet.switch_off("west")
+        self.fleet.serve()
         with open(self.fleet.path("west", "agent.toml"), "a", encoding="utf-8") as file:
             file.write("privacy.epsilon_max = 5\n")
         self.fleet.switch_on("west")
@@ -263,10 +253,15 @@ class Keys(LaptopCase):
     def test_alarms_and_marks_follow_a_new_name_and_only_marks_outlast_the_key(self) -> None:
         self.begin()
         self.night()
-        self.predict("west")
+        self.await_watcher("west")
         self.clog()
         alarm, = self.await_alarms("west", 1)
         self.paste(alarm["dismiss"])
+        os.chmod(self.fleet.path("signet.alarms"), 0o500)  # Like a full disk, this lets no file be saved.
+        refused = self.fleet.signet("rename", "west", "garden")
+        self.assertNotEqual(refused.returncode, 0)
+        self.assertEqual([board["name"] for board in self.fleet.ask("alarms")["boards"]], ["east", "west"])
+        os.chmod(self.fleet.path("signet.alarms"), 0o700)
         self.fleet.ask("rename", "west", "garden")
         wait_for("the mark", lambda: self.marks("garden") == [("normal", "taken")], 0.05)
         self.assertEqual([one["state"] for one in self.board("garden")["alarms"]], ["answered: normal"])

@@ -47,7 +47,7 @@ class Remedies(FleetCase):
         self.assertFalse(health["healthy"])
         self.assertNotRegex(health["text"], "`|signet ")
         self.assertLessEqual(max(len(one["text"].split()) for one in health["problems"]), 15)
-        (printed,) = re.findall(r"^ *remedy +(.*)", self.fleet.signet("status").stdout, re.M)
+        (printed,) = re.findall(r"^ *remedy +(?!Confirm or dismiss)(\S.*)", self.fleet.signet("status").stdout, re.M)
         return printed
 
     def run_command(self, remedy):
@@ -360,6 +360,8 @@ class Remedies(FleetCase):
         self.night()
         self.run_command(self.remedy("lasting_anomaly"))
         self.fleet.decisions()
+        for alarm in wait_for("the alarm", lambda: self.fleet.ask("alarms", "a")["boards"][0]["alarms"], 0.05):
+            self.run_command(f"`{alarm['dismiss']}`")
         self.ends_well()
 
     def test_two_spellings_of_a_label_are_merged(self):

@@ -253,7 +253,9 @@ class Year:
                             if len(self.history[board]) < min(3, self.world.weeks_kept(board))}
         decisions = self.fleet.decisions()
         health, problems = self.fleet.health(), self.problems()
-        if not event and not health["healthy"]:
+        if self.kind == "anomalies":  # Each week has a fault, which nobody marks.
+            problems.pop("unanswered_alarms", None)
+        if not event and any(one["needs_action"] for one in problems.values()):
             self.complain(event, "a quiet week is not healthy: " + health["text"])
         cause = CONNECTED.get(event)
         is_named = "medium" in problems.get(cause, {}).get("boards", [])

@@ -158,7 +158,7 @@ tests:
           - exp_labels: { severity: warning, board: west, training: pumps, class: clog }
             exp_annotations:
               summary: "Board west has an unanswered alarm of clog in the job pumps"
-              description: "signet alarms lists the alarms, as does sudo signet-agent label on that board. Confirm or dismiss them before the next run."
+              description: "signet alarms lists the alarms, with the commands that confirm or dismiss them."
       - { eval_time: 16m, alertname: SignetUnansweredAlarm }
   - name: a job lacks a board for good (room), or only during a reboot (sounds)
     interval: 1m

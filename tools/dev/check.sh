@@ -5,7 +5,7 @@
 # clang-tidy checks the files that changed since the first revision, mypy those added since the second.
 readonly tidy_since=aed1f7c types_since=dc27f01
 # The last release has passed clang-tidy, so that only the lines that changed since then are checked.
-readonly tidy_passed=d7fc86d7
+readonly tidy_passed=d5bcec54
 # This revision has passed the whole ./dev check32, so that --changed starts there.
 readonly check32_passed=1bdf700d
 

@@ -75,7 +75,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Board {{ $labels.board }} has an unanswered alarm of {{ $labels.class }} in the job {{ $labels.training }}"
-          description: "signet alarms lists the alarms, as does sudo signet-agent label on that board. Confirm or dismiss them before the next run."
+          description: "signet alarms lists the alarms, with the commands that confirm or dismiss them."
       - alert: SignetJobNeedsAttention
         expr: signet_job_healthy == 0
         for: 1h

@@ -143,9 +143,9 @@ Result<const Period*> LogPeriods::match(PeriodFinder& finder, const WrittenTime&
     Count& count = counts_[period];
     ++count.rows;
     count.has_own_clock = count.has_own_clock || shares_clock;
-    const bool conflicts = found != nullptr && found->label != period->label;
+    const bool conflicts = found != nullptr && found->excludes(*period);
     if (conflicts && shares_clock && found->shares_clock(time)) return conflict_of(*period, *found);
-    found = period;
+    if (found == nullptr || !period->yields) found = period;
   }
   return found;
 }

@@ -29,6 +29,9 @@ struct Period {
   std::optional<WrittenTime> to = {};  ///< excluded; none: the period is still going on
   std::string label = {};              ///< "": its rows are left out
   std::string group = {};              ///< "": it applies to all groups
+  /// It leaves out only the rows that no other period has. A mark without a class does that, so
+  /// that one mark can answer all alarms between those that the owner has judged.
+  bool yields = false;
 
   /// True if it has a moment from `first` to `last`, or within `margin_ms` of them.
   bool touches(const WrittenTime& first, const WrittenTime& last, std::int64_t margin_ms) const;
@@ -39,6 +42,10 @@ struct Period {
   }
   bool applies_to(std::string_view row_group) const {
     return group.empty() || group == row_group || group == group_name(row_group);
+  }
+  /// True if no row may belong to both.
+  bool excludes(const Period& other) const {
+    return label != other.label && !yields && !other.yields;
   }
   /// True if data.keep and data.delete_old must keep a row from `first` to `last` for its sake.
   bool needs(const WrittenTime& first, const WrittenTime& last) const {

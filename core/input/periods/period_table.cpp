@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -75,7 +76,7 @@ Status check_overlaps(const std::vector<Period>& periods) {
       const Period &one = **first, &other = **later;
       if (one.from.has_offset != other.from.has_offset || !one.contains(other.from)) break;
       const bool share_group = one.applies_to(other.group) || other.applies_to(one.group);
-      if (!share_group || one.label == other.label) continue;
+      if (!share_group || !one.excludes(other)) continue;
       return one.place.line > other.place.line ? conflict_of(one, other) : conflict_of(other, one);
     }
   return {};
@@ -83,7 +84,8 @@ Status check_overlaps(const std::vector<Period>& periods) {
 
 class Parser {
  public:
-  Parser(PeriodTable table, const DataSpec& spec) : table_(std::move(table)), spec_(spec) {}
+  Parser(PeriodTable table, const DataSpec& spec, PeriodOrigin origin)
+      : table_(std::move(table)), spec_(spec), origin_(origin) {}
 
   Result<PeriodTable> parse(std::span<const Line> above, const Line& header,
                             std::span<const Line> below) && {
@@ -100,6 +102,8 @@ class Parser {
       if (repeats_header || is_comment(line)) continue;
       if (auto added = add(line); !added) return in_line(line, added.error());
     }
+    for (Period& period : table_.periods)
+      period.yields = origin_ == PeriodOrigin::Marks && period.label.empty();
     if (auto apart = check_overlaps(table_.periods); !apart) return apart.error();
     return std::move(table_);
   }
@@ -217,6 +221,7 @@ class Parser {
 
   PeriodTable table_;
   const DataSpec& spec_;
+  PeriodOrigin origin_;
   std::size_t from_ = 0, to_ = 0, label_ = 0, group_ = kNone;
   std::size_t width_ = 0;  // up to the last of these columns
   DateOrder order_ = DateOrder::Unknown;
@@ -230,7 +235,7 @@ Error other_file(const std::string& path, const std::string& problem, std::strin
 }  // namespace period_table_detail
 
 Result<PeriodTable> parse_period_table(ByteView bytes, const std::string& path,
-                                       const DataSpec& spec) {
+                                       const DataSpec& spec, PeriodOrigin origin) {
   using namespace period_table_detail;
   if (const auto kind = other_kind_of_file(to_text(bytes)))
     return other_file(path, "is " + std::string(kind->name),
@@ -247,7 +252,7 @@ Result<PeriodTable> parse_period_table(ByteView bytes, const std::string& path,
     const auto header = std::ranges::find_if(lines, is_header);
     if (header == lines.end()) continue;
     table.separator = separator;
-    return Parser(std::move(table), spec)
+    return Parser(std::move(table), spec, origin)
         .parse({lines.begin(), header}, *header, {header + 1, lines.end()});
   }
   return other_file(path, trimmed(table.text).empty() ? "is empty" : "has no header of periods",
@@ -263,11 +268,13 @@ Result<PeriodTable> read_period_table(const std::string& path, const DataSpec& s
   };
   auto stream = ByteStream::open(path, files);
   if (!stream) return of_table(stream.error());
+  const bool has_marks = std::ranges::count(std::views::values(files.further_periods), path) > 0;
+  const PeriodOrigin origin = has_marks ? PeriodOrigin::Marks : PeriodOrigin::Owner;
   Bytes bytes;
   while (bytes.size() <= kTableBytesMax) {
     const auto piece = stream->next();
     if (!piece) return of_table(piece.error());
-    if (piece->empty()) return parse_period_table(bytes, path, spec);
+    if (piece->empty()) return parse_period_table(bytes, path, spec, origin);
     bytes.insert(bytes.end(), piece->begin(), piece->end());
   }
   return other_file(path, "has more than 4 MiB, which is the limit of a table of periods",

@@ -22,13 +22,17 @@ struct PeriodTable {
   std::vector<std::size_t> header_lines = {};  ///< joined tables repeat their header
 };
 
+/// The tables of DataFiles::further_periods have the coordinator's marks; see Period::yields.
+enum class PeriodOrigin { Owner, Marks };
+
 /// Parses a table as editors and spreadsheets save it. `spec` gives the column of groups, and the
 /// order of dates if the table does not show it. No line is ever skipped for being unreadable.
 ///
 /// Fails with Mismatch if the file lacks the header, so that it may have another purpose, and with
 /// Malformed and the line's number for a wrong line. The cause is UnreadablePeriods.
 Result<PeriodTable> parse_period_table(ByteView bytes, const std::string& path,
-                                       const DataSpec& spec);
+                                       const DataSpec& spec,
+                                       PeriodOrigin origin = PeriodOrigin::Owner);
 
 /// The same for a file. Also fails with Missing or Denied.
 Result<PeriodTable> read_period_table(const std::string& path, const DataSpec& spec,

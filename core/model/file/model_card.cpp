@@ -289,6 +289,12 @@ void read_baseline(CardReader& reader, ModelCard& card) {
 
 void read_held_out_errors(CardReader& reader, ModelCard& card) {
   constexpr const char* kErrors = "held_out_errors";
+  if (reader.find("false_alarms") != nullptr) {
+    const Json share = reader.json("false_alarms");
+    card.false_alarms = share.is_number() ? share.get<double>() : -1;
+    if (!(card.false_alarms > 0 && card.false_alarms < 1))
+      reader.malformed("false_alarms", "is not a number above 0 and below 1");
+  }
   if (reader.find("holdout") != nullptr) {
     const Json share = reader.json("holdout");
     card.holdout = share.is_number() ? share.get<double>() : -1;
@@ -433,6 +439,8 @@ Metadata to_metadata(const ModelCard& card) {
   if (!card.normal_errors.empty())
     metadata.emplace_back("normal_errors", quantiles_json(card.normal_errors));
   add_baseline(metadata, card.baseline);
+  if (card.false_alarms)
+    metadata.emplace_back("false_alarms", print_json(Json(*card.false_alarms)));
   if (card.holdout > 0) metadata.emplace_back("holdout", print_json(Json(card.holdout)));
   if (const auto& period = card.trained_period)
     metadata.emplace_back("trained_period_ms",

@@ -32,6 +32,11 @@ void fix_search_path(const std::string& path) {
 
 }  // namespace converters_detail
 
+std::string launcher_in_archive(const std::string& program) {
+  const auto folder = converters_detail::variable(kConvertersVariable);
+  return folder ? *folder + "/../../bin/" + program : "";
+}
+
 void use_converters_of_archive() {
   using namespace converters_detail;
   const auto folder = variable(kConvertersVariable);

@@ -21,8 +21,9 @@ namespace signet {
 /// times its start. It does not follow scores far above it while logarithms are unusual.
 class Alarms {
  public:
-  /// The share of normal samples above the base score, unless the user gives another.
-  static constexpr double kFalseAlarms = 0.01;
+  /// The share of normal samples above the base score, unless the user or the job gives another.
+  /// The agent's watcher flags fewer, because each of its alarms needs an answer.
+  static constexpr double kFalseAlarms = 0.01, kWatcherFalseAlarms = 0.005;
   /// The threshold follows this number of scores. An alarm ends after kQuietSamples normal ones.
   static constexpr std::size_t kRecentScores = 250, kQuietSamples = 30;
 

@@ -57,7 +57,8 @@ Result<std::optional<double>> find_threshold(const PredictOptions& options, cons
             ": is the model that all boards share, so it has no baseline (statistics of one "
             "board's normal data) and finds fewer anomalies; " +
             remedy);
-  const double share = options.false_alarms.value_or(Alarms::kFalseAlarms);
+  const double share = options.false_alarms.value_or(predictor.card().false_alarms.value_or(
+      options.watches ? Alarms::kWatcherFalseAlarms : Alarms::kFalseAlarms));
   if (share < quantiles.back().share_above)
     io.warn("there are too few normal samples (only about " +
             std::to_string(static_cast<std::uint64_t>(1 / quantiles.back().share_above)) +

@@ -35,7 +35,7 @@ struct Prediction {
 /// The options of `signet predict`.
 struct PredictionOptions {
   std::optional<double> coverage = {};      ///< 0.5 to 0.99
-  std::optional<double> false_alarms = {};  ///< above 0 and below 1; by default 0.01
+  std::optional<double> false_alarms = {};  ///< above 0 and below 1; by default the job's, or 0.01
   bool fixed_threshold = false;
   std::string known = {};  ///< a table with later values of data.known
   /// Gets the warnings about the data. If it is set, an unreadable row is only a warning.

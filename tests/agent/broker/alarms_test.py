@@ -56,7 +56,9 @@ class Alarms(BrokerScene):
         self.wait_for_words(self.broker, "k220")
         subscriber = self.start("mosquitto_sub", *self.login, "-v", "-t", "signet/#")
         self.wait_for_words(subscriber, "availability online")
-        for rows, is_clogged in (100, False), (20, True), (4, False), (20, True):
+        self.append(100)
+        self.wait_for_notice("off")
+        for rows, is_clogged in (20, True), (4, False), (20, True):
             self.append(rows, is_clogged)
         self.assertEqual(self.wait_for_notice("start"),
                          {"alarm": "start", "from": stamp(1060), "to": None, "class": "clog", "rows": 3})
@@ -65,11 +67,13 @@ class Alarms(BrokerScene):
         self.assertEqual(self.wait_for_notice("end"),
                          {"alarm": "end", "from": stamp(1060), "to": end, "class": "clog", "rows": 40})
         self.wait_for_words(subscriber, '"end"')
-        self.assertEqual([line.split()[0] for line in subscriber.text().splitlines()][1:], [TOPIC, TOPIC])
+        self.assertEqual([line.split()[0] for line in subscriber.text().splitlines()][1:], [TOPIC] * 3)
+        self.assertIn(TOPIC + ' {"alarm": "off"}\n', subscriber.text())
         self.wait_for_words(service, f"end,{stamp(1060)},{end},clog,40\n")
         self.assertIn(f"alarm,from,to,class,rows\nstart,{stamp(1060)},,clog,3\n", service.text())
         sensors = {topic.split("/")[3]: json.loads(text) for topic, text in self.retained("homeassistant/#").items()}
         self.assertEqual({key: one["state_topic"] for key, one in sensors.items()}, {"alarm": TOPIC, "class": TOPIC})
+        self.assertIn('if value_json["alarm"] == "start" else "normal"', sensors["class"]["value_template"])
 
     def test_an_anomaly_names_its_causes_and_ends_after_a_crash_of_the_service(self) -> None:
         self.train("--anomalies")
@@ -81,13 +85,39 @@ class Alarms(BrokerScene):
         service.crash()
         self.append(400)
         self.serve()
-        # The broker may tell of the old start after the first new row.
-        self.wait_for(lambda: self.append_and_find("end"))
-        self.assertEqual(self.wait_for_notice("end"), {**start, "alarm": "end"})
-
-    def append_and_find(self, kind: str) -> bool:
         self.append(1)
-        return f'"{kind}"' in self.retained(TOPIC)[TOPIC]
+        self.wait_for_notice("off")
+
+    def test_a_broker_that_has_lost_its_messages_gets_the_present_state(self) -> None:
+        self.train_on_a_clog()
+        self.serve()
+        self.append(5, True)
+        start = self.wait_for_notice("start")
+        self.broker.stop()
+        self.broker = self.start_broker()
+        self.assertEqual(self.wait_for_notice("start"), start)
+
+    def test_a_broker_may_limit_the_keep_alive(self) -> None:
+        self.broker.stop()
+        with open(self.folder / "broker.conf", "a") as file:
+            file.write("max_keepalive 60\n")
+        self.broker = self.start_broker()
+        self.train_on_a_clog()
+        self.serve()
+        self.append(5, True)
+        self.assertEqual(self.wait_for_notice("start")["from"], stamp(960))
+
+    def test_a_service_that_starts_before_its_board_has_joined_takes_its_name(self) -> None:
+        self.train_on_a_clog()
+        (self.folder / "agent.toml").write_text("")
+        service = self.start("signet-agent", "predict", "later.safetensors", "--config", "agent.toml", "--alarms",
+                             SIGNET_MQTT=self.url)
+        self.wait_for_words(service, "later.safetensors")
+        (self.folder / "agent.toml").write_text('name = "pi"\ndata.path = "boards/a.csv"\n')
+        (self.folder / "m.a.safetensors").rename(self.folder / "later.safetensors")
+        self.wait_for_words(service, "waiting for new")
+        self.append(5, True)
+        self.assertEqual(self.wait_for_notice("start")["from"], stamp(960))
 
     def test_a_start_that_a_dead_connection_has_swallowed_is_repeated(self) -> None:
         self.train_on_a_clog()

@@ -77,6 +77,22 @@ TEST_CASE("data.paths gives single jobs their own data", "[agent][config]") {
   }
 }
 
+TEST_CASE("data.watch names another path for the alarms of a job", "[agent][config]") {
+  const auto config = parse_agent_config(
+      "[data]\npath = \"/all\"\npaths.a = \"/a\"\npaths.door = \"/photos\"\nwatch.door = "
+      "\"camera\"",
+      "a.toml");
+  REQUIRE(config);
+  const auto again = parse_agent_config(agent_config_text(*config), "again");
+  CHECK((again && *again == *config));
+  const AgentConfig placed =
+      with_paths_of(*config, "/etc/a.toml", [](const std::string&) { return false; });
+  CHECK(placed.watched_path_of("door") == "/etc/camera");
+  CHECK(placed.data_path_of("door") == "/photos");
+  CHECK(placed.watched_path_of("a") == "/a");
+  CHECK(placed.watched_path_of("b") == "/all");
+}
+
 TEST_CASE("predict takes a board's configuration for data that it reads once", "[agent][config]") {
   const AgentCommand command =
       parse_agent_options({"predict", "m", "log.csv", "--config", "a.toml"});

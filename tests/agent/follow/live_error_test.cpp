@@ -1,5 +1,6 @@
 #include "agent/follow/live_error.hpp"
 
+#include <cstdlib>
 #include <filesystem>
 
 #include <nlohmann/json.hpp>
@@ -46,6 +47,26 @@ struct Served {
     }
   }
 };
+
+TEST_CASE("a packaged service keeps the errors of a model on another disk in its own folder",
+          "[agent][follow]") {
+  const TemporaryFolder disk;
+  const TemporaryFolder state;
+  const std::string model = disk / "model.safetensors";
+  ::setenv("STATE_DIRECTORY", (state / "live").c_str(), 1);
+  for (const int first : {0, 11}) {  // The second service goes on where the first has ended.
+    Served service(model);
+    service.add(first, first + 11, 0.5);
+    service.record.save(Instant());
+    CHECK(service.warnings.empty());
+  }
+  ::setenv("STATE_DIRECTORY", state.path().c_str(), 1);
+  const auto of_agent = read_live_error(model, "kw");
+  ::unsetenv("STATE_DIRECTORY");
+  CHECK(std::filesystem::is_empty(disk.path()));
+  REQUIRE(of_agent);
+  CHECK(of_agent->count > 18);
+}
 
 TEST_CASE("the agent finds the live error of either name of a model", "[agent][follow]") {
   const TemporaryFolder folder;

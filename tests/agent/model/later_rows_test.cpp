@@ -125,7 +125,7 @@ TEST_CASE("a board that was given its model has the oldest block as first rows",
   board.take(RunId{1});
   CHECK(!board.first_rows());
   CHECK(board.trained_samples() == 3 * kDay);
-  CHECK(board.report() == AlarmReport{25, {{"clog", 1, 1}}, 11});
+  CHECK(board.report() == AlarmReport{25, 11});
   board.train(RunId{2});
   board.take(RunId{2});
   CHECK(board.first_rows() == kFirstDay);
@@ -149,7 +149,7 @@ TEST_CASE("the model of another job for the same log judges it", "[agent][model]
   board.job.name = "renamed";
   SECTION("and passes on its first rows") {
     CHECK(board.trained_samples() == 2 * kDay);
-    CHECK(board.report() == AlarmReport{34, {{"clog", 1, 0}}, 7});
+    CHECK(board.report() == AlarmReport{34, 7});
     board.train(RunId{2});
     board.take(RunId{2});
     CHECK(board.first_rows() == kFirstDay);
@@ -168,7 +168,7 @@ TEST_CASE("first rows that end after the board's clock are ignored", "[agent][mo
   board.values.resize(2 * kDay, kHealthy);
   fill(board.values, 100, 30, kClogged);
   CHECK(board.trained_samples() == kDay);
-  CHECK(board.report() == AlarmReport{50, {{"clog", 1, 1}}, 11});
+  CHECK(board.report() == AlarmReport{50, 11});
 }
 
 TEST_CASE("the first rows of earlier versions pass to the next model", "[agent][model]") {
@@ -212,7 +212,8 @@ TEST_CASE("a board takes a model that names its unmarked fault, unless that is a
                                 " % of 1440 normal samples against the old model's 0.0 %"));
 }
 
-TEST_CASE("a board reports the days with unanswered alarms of three rows", "[agent][model]") {
+TEST_CASE("a board reports the share of its rows that unanswered alarms leave out",
+          "[agent][model]") {
   Board board;
   CHECK(!board.report());
   fill(board.values, 100, 30, kClogged);
@@ -225,11 +226,11 @@ TEST_CASE("a board reports the days with unanswered alarms of three rows", "[age
   fill(board.values, 8 * kDay + 9, 3, kClogged);
   fill(board.values, 10 * kDay, 2, kLeaking);
   CHECK(board.trained_samples() == 6 * kDay);
-  CHECK(board.report() == AlarmReport{46, {{"clog", 3, 2}}, 1});
+  CHECK(board.report() == AlarmReport{46, 1});
   board.values[10 * kDay + 2] = kLeaking;
   board.periods = period_line(8 * kDay, 8 * kDay + 60, "normal");
   CHECK(board.trained_samples() == 6 * kDay + 60);
-  CHECK(board.report() == AlarmReport{46, {{"leak", 1, 0}, {"clog", 2, 4}}, 1});
+  CHECK(board.report() == AlarmReport{46, 1});
 }
 
 TEST_CASE("a board reports the share of the last week that is named and unanswered",
@@ -244,7 +245,7 @@ TEST_CASE("a board reports the share of the last week that is named and unanswer
   CHECK(share() == 0U);
   board.values.resize(10 * kDay, kHealthy);
   for (std::size_t i = 2 * kDay; i < 10 * kDay; i += 4) board.values[i] = kClogged;
-  CHECK(board.report() == AlarmReport{80, {}, 250});
+  CHECK(board.report() == AlarmReport{80, 250});
   board.periods =
       period_line(8 * kDay, 9 * kDay, "normal") + period_line(9 * kDay, 10 * kDay, "clog");
   CHECK(share() == 179U);  // a quarter of five days in seven
@@ -259,7 +260,7 @@ TEST_CASE("the model in use finds its alarms after a change of the inputs", "[ag
   board.job.data.feature_columns = {"b"};
   board.job.data.input = board.job.model.input = {1};
   CHECK(board.trained_samples() == 2 * kDay);
-  CHECK(board.report() == AlarmReport{34, {{"clog", 1, 0}}, 2});
+  CHECK(board.report() == AlarmReport{34, 2});
 }
 
 TEST_CASE("a fault that is clipped as an outlier is still an alarm", "[agent][model]") {
@@ -271,7 +272,7 @@ TEST_CASE("a fault that is clipped as an outlier is still an alarm", "[agent][mo
   fill(board.values, 3 * kDay + 100, 4, 8000);
   REQUIRE(board.log().feature_ranges().front().high == 11);
   CHECK(board.trained_samples() == 3 * kDay);
-  CHECK(board.report() == AlarmReport{25, {{"clog", 1, 0}}, 1});
+  CHECK(board.report() == AlarmReport{25, 1});
 }
 
 TEST_CASE("rows that are left out hide no outlier of the others", "[agent][model]") {

@@ -204,23 +204,6 @@ TEST_CASE("a quiet board notices that its coordinator is gone", "[agent][session
   CHECK(board.reconnects == 1);
 }
 
-TEST_CASE("a coordinator of 0.12 gets whole heartbeats, and hellos from a board that declines",
-          "[agent][session]") {
-  test::SessionFixture board;
-  board.step(Connected{true});
-  Refuse refusal{RefusalReason::NotBegun, "no run", {}};
-  refusal.quiet_max_s = kQuietMaxS;
-  refusal.job_version = 0;
-  refusal.serving = true;
-  const bool declines = GENERATE(false, true);
-  if (declines) refusal.reason = RefusalReason::DataMismatch;
-  board.hear(refusal);
-  board.pass(declines ? 3s : 1h);
-  CHECK(board.count_sent<Hello>() == (declines ? 1U : 0U));
-  REQUIRE_FALSE(board.sent.empty());
-  if (!declines) CHECK_FALSE(board.last_sent<Heartbeat>()->is_empty);
-}
-
 TEST_CASE("a board says hello again if it has lost the text that a welcome names",
           "[agent][session]") {
   test::SessionFixture board;

@@ -276,6 +276,19 @@ TEST_CASE("a port that is no longer used is refused, because it may have turned 
   CHECK(config.error().message.starts_with("c.toml:1: listen_updates: "));
 }
 
+TEST_CASE("notify is a list of words that no shell reads", "[coordinator][config]") {
+  const auto config = parse_coordinator_config(R"(notify = ["a b", "-H", "", "-H", "$x"])", "c");
+  REQUIRE(config);
+  CHECK(config->notify == std::vector<std::string>{"a b", "-H", "", "-H", "$x"});
+  for (const auto& [wrong, cause] : {std::pair{R"("curl -d @-")", "a list of a program"},
+                                     {R"([""])", "names no program"},
+                                     {"[1]", "notify: "}}) {
+    const auto refused = parse_coordinator_config("notify = " + std::string(wrong), "c");
+    REQUIRE_FALSE(refused);
+    CHECK(refused.error().message.contains(cause));
+  }
+}
+
 TEST_CASE("an option may give any port to listen on, but no invalid address",
           "[coordinator][options]") {
   CoordinatorOptions options;

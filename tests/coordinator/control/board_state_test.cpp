@@ -49,11 +49,19 @@ TEST_CASE("a board from before a restart is reconnecting, and has no remedy",
   CHECK(problems_in_run(status, agents).empty());
 }
 
+TEST_CASE("a board that a run waits for is not connected", "[coordinator][control]") {
+  StatusAnswer status;
+  status.state = RunStatus::Waiting;
+  CHECK(condition_in_run(board_in(AgentState::Absent), status).text == "not connected");
+  CHECK_FALSE(was_no_part_of_run(board_in(AgentState::Absent), status));
+}
+
 TEST_CASE("after a run, a board's state is its attendance", "[coordinator][control]") {
   StatusAnswer status;
   status.state = RunStatus::Done;
   AgentAnswer agent = board_in(AgentState::Idle);
   CHECK(condition_in_run(agent, status).text == "not in this run");
+  CHECK(was_no_part_of_run(agent, status));
   agent.votes = 10;
   CHECK(condition_in_run(agent, status).text == "took part");
   agent.findings.attendance.absence = Absence::Paused;

@@ -256,7 +256,7 @@ TEST_CASE("offers and reports are saved whole", "[deployments]") {
   REQUIRE(read);
   CHECK((*read == fleet.record()));
   CHECK(read_deployments(text.substr(0, text.size() / 2)).error().kind == ErrorKind::Corrupt);
-  CHECK(read_deployments(R"({"version": 4})").error().kind == ErrorKind::Mismatch);
+  CHECK(read_deployments(R"({"version": 5})").error().kind == ErrorKind::Mismatch);
 }
 
 TEST_CASE(
@@ -328,8 +328,10 @@ struct GoodFleet : Fleet {
     runs.push_back({.id = std::to_string(run.run.number), .job = "room", .state = RunStatus::Done});
     return why;
   }
+  AlarmDesk desk = {};
+
   JobHealth health() const {
-    return job_health({*this, connections, runs, {}, now, calendar}).at(0);
+    return job_health({*this, connections, runs, {}, now, calendar, false, desk}).at(0);
   }
   /// The commands of the remedies; a remedy without one is given itself.
   Names remedies() const {
@@ -350,7 +352,7 @@ struct GoodFleet : Fleet {
   }
   std::string problems(bool disk_is_full = false) const {
     const JobHealth health =
-        job_health({*this, connections, runs, {}, now, calendar, disk_is_full}).at(0);
+        job_health({*this, connections, runs, {}, now, calendar, disk_is_full, desk}).at(0);
     std::string text;
     for (const JobProblem& problem : health.problems)
       if (problem.needs_action) text += (text.empty() ? "" : "; ") + problem.text;
@@ -496,6 +498,21 @@ TEST_CASE("a rollback follows from the models in use", "[deployments]") {
     CHECK(fleet.line() == ", but rolled back to run 1" + overdue);
     CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
   }
+}
+
+TEST_CASE("a rollback lasts while the boards decline the next run", "[deployments]") {
+  const Names boards{"a", "b"};
+  Review fleet(boards);
+  for (const std::string& board : boards) fleet.answer(board, OfferOutcome::Taken, 2);
+  REQUIRE(fleet.deploy({"room", {1, 10}}, true));
+  for (const std::string& board : boards) fleet.answer(board, OfferOutcome::Taken, 1);
+  SavedOffer saved = Fleet::offer_of(3);
+  saved.offer.review = OfferReview::Open;
+  fleet.end_run({"room", {3, 30}}, saved, 100);
+  for (const std::string& board : boards) fleet.answer(board, OfferOutcome::Declined, 1);
+  fleet.note("room", ReviewClosed{});
+  REQUIRE(fleet.room().good_run().number == 2);
+  CHECK(find_rollback(fleet, "room").boards == std::map<std::string, Names>{{"1", boards}});
 }
 
 TEST_CASE("after a restart, no board is blamed until it has had the time to return",
@@ -1013,31 +1030,67 @@ struct MarkedFleet : GoodFleet {
   }
 };
 
-TEST_CASE("an unanswered alarm needs attention until a later report lacks it", "[deployments]") {
+TEST_CASE("an unanswered alarm needs attention until a mark answers it", "[deployments]") {
   MarkedFleet fleet;
   CHECK(fleet.problems().empty());
-  fleet.tell("a", AlarmReport{12, {{"clog", 3, 0}, {"`leak`", 1, 2}}, 45});
+  const auto alarm = [](std::uint64_t id, const char* fault) {
+    const auto from = static_cast<std::int64_t>(id) * 86'400'000;
+    return BoardAlarm{id, id, {from}, {from + 600'000}, 10, 100, "", fault};
+  };
+  fleet.desk.receive(
+      "a", {100, {{"room", 3, {alarm(1, "clog"), alarm(2, "clog"), alarm(3, "`leak`")}}}}, 100);
+  fleet.tell("a", AlarmReport{12, 45});
   const std::string alarms =
-      "unanswered alarms: 'clog' on 'a' (3 of the last 7 days of its log, the newest on the "
-      "last day), "
-      "'`leak`' on 'a' (1 of the last 7 days of its log, the newest 2 days before its end)";
+      "unanswered alarms: '`leak`' on 'a' (1 alarm), 'clog' on 'a' (2 alarms)";
   CHECK(fleet.problems() == alarms);
-  CHECK(fleet.remedies() == Names{"sudo signet-agent label"});
+  CHECK(fleet.remedies() == Names{"signet alarms"});
   CHECK(fleet.health().problems.at(0).boards == Names{"a"});
   CHECK(fleet.night(MarkedFleet::marked_run({{"clog", 0.9, {"c"}}})).empty());
   CHECK((*read_deployments(deployments_text(fleet.record())) == fleet.record()));
-  const BoardModelsAnswer board = answer_models(fleet, "a");
+  BoardModelsAnswer board = answer_models(fleet, "a");
+  add_alarms(fleet.desk.book("a"), 100 + 40 * 86'400, board);
+  CHECK((board.models.at(0).alarms.value_or(ModelAlarms()).classes ==
+         std::vector<AlarmCount>{{"`leak`", 1, 40, 1}, {"clog", 2, 40, 2}}));
   CHECK((read_models(models_answer({{board}}))->boards.at(0) == board));
 
   fleet.connections.close("a");
   CHECK(fleet.problems() == "missing: 'a'; " + alarms);
   SECTION("it is answered") {
     fleet.greet("a", "a");
-    fleet.tell("a", AlarmReport{12});
+    fleet.desk.put("a", *fleet.desk.with_mark("a", {.from = {0}, .to = {{300'000'000}}}, 100));
   }
   SECTION("its board is given up") {
     fleet.forget({"a"});
   }
+  CHECK(fleet.health().healthy);
+}
+
+TEST_CASE("a board that cannot watch needs attention, also while its agent restarts",
+          "[deployments]") {
+  MarkedFleet fleet;
+  const auto report = [&fleet](const char* board, AlarmWatch state) {
+    fleet.desk.report(board, {.models = {{.job = "room", .watch = state}}});
+  };
+  report("a", AlarmWatch::Starting);
+  CHECK(fleet.health().healthy);
+  std::set<std::string> texts;
+  for (const AlarmWatch state :
+       {AlarmWatch::Stopped, AlarmWatch::NoNewRows, AlarmWatch::UnreadableRows, AlarmWatch::NoLog,
+        AlarmWatch::CannotSave, AlarmWatch::Failing, AlarmWatch::UnusableModel,
+        AlarmWatch::WithoutRows}) {
+    report("a", state);
+    const JobProblem problem = fleet.health().problems.at(0);
+    CHECK((problem.needs_action && problem.boards == Names{"a"}));
+    texts.insert({problem.text, problem.remedy});
+  }
+  CHECK(texts.size() == 16);
+  report("a", AlarmWatch::Starting);
+  report("b", AlarmWatch::NoNewRows);
+  CHECK(fleet.problems() ==
+        "alarms may be missed on 'a' (its new rows lack readings that the model needs), 'b' (its "
+        "log has stopped growing)");
+  report("a", AlarmWatch::Running);
+  report("b", AlarmWatch::Running);
   CHECK(fleet.health().healthy);
 }
 
@@ -1061,7 +1114,7 @@ TEST_CASE("a board whose alarms leave no normal rows gets the remedy to answer t
   run.boards["a"] = {{Absence::UnfitData, "why", Hindrance::UnansweredAlarms}};
   fleet.night(run);
   CHECK(fleet.problems().ends_with("; unanswered alarms leave no normal rows: 'a'"));
-  CHECK(fleet.remedies() == Names{"sudo signet-agent label"});
+  CHECK(fleet.remedies() == Names{"signet alarms"});
 }
 
 TEST_CASE("a run that finds no fault any more is withheld, however generous the period",

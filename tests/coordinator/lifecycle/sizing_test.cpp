@@ -252,20 +252,20 @@ TEST_CASE("an idle coordinator refuses an older agent, and offers it no models",
           "[coordinator][lifecycle]") {
   Fleet fleet;
   Hello hello;
-  hello.software = "signet 0.11.1655";
+  hello.software = "signet 0.12.1800";
   hello.takes_models = true;
-  hello.job_version = 9;
+  hello.job_version = 10;
   fleet.step(PeerMessage{"1", hello, "attic"});
   REQUIRE(fleet.sent.size() == 1);
   const auto& refusal = std::get<Refuse>(fleet.sent[0].second);
   CHECK((refusal.reason == RefusalReason::Protocol && refusal.serving));
   CHECK(refusal.text ==
-        "agent 'attic' runs signet 0.11.1655; this coordinator needs 0.12 or later; upgrade that "
+        "agent 'attic' runs signet 0.12.1800; this coordinator needs 0.13 or later; upgrade that "
         "agent");
   CHECK(fleet.log == refusal.text + "\n");
   CHECK_FALSE(fleet.connections.find("attic")->takes_offers);
 
-  hello.job_version = 10;
+  hello.job_version = 11;
   fleet.step(PeerMessage{"2", hello, "attic"});
   CHECK(fleet.refusal() == RefusalReason::NotBegun);
   CHECK(fleet.connections.find("attic")->takes_offers);
@@ -499,7 +499,7 @@ TEST_CASE("Sizing refuses older agents, taken names, strangers and oversized ans
   fleet.start();
   fleet.hello("old", {}, 0);
   CHECK(fleet.refusal() == RefusalReason::Protocol);
-  CHECK(fleet.logged("agent 'old' runs an unknown release; this coordinator needs 0.12 or later"));
+  CHECK(fleet.logged("agent 'old' runs an unknown release; this coordinator needs 0.13 or later"));
   fleet.hello("ada", DataSizes{{3}, {"off", "on"}});
   fleet.hello("ada", DataSizes{{3}, {"off", "on"}}, kJobVersion, "another board");
   CHECK(fleet.refusal() == RefusalReason::NameTaken);

@@ -118,7 +118,7 @@ TEST_CASE("metrics name the board and class of an alarm, and the boards that sen
   PageSnapshot snapshot;
   snapshot.models = {test::board_with_model("ada"), test::board_with_model("bob"),
                      test::board_with_model("cid")};
-  snapshot.models[0].models[0].alarms = {25, {{"a\"b", 3, 2}, {"a\"b", 1, 0}}};
+  snapshot.models[0].models[0].alarms = {25, {{"a\"b", 1, 2, 3}}};
   snapshot.models[1].models[0].alarms_unknown = true;
   const std::string text = metrics_text(snapshot);
   INFO(text);

@@ -65,18 +65,18 @@ TEST_CASE("an agent of the last release is welcome, and one of an earlier releas
           "[coordinator][round]") {
   RoundFixture fixture;
   Hello hello = RoundFixture::hello_of("ada", false);
-  hello.software = "signet 0.11.1655";
-  hello.job_version = 9;
+  hello.software = "signet 0.12.1800";
+  hello.job_version = 10;
   fixture.tell("1", hello);
   const auto* refusal = fixture.last<Refuse>("1");
   REQUIRE(refusal != nullptr);
   CHECK(refusal->reason == RefusalReason::Protocol);
   CHECK(refusal->text ==
-        "agent 'ada' runs signet 0.11.1655; this coordinator needs 0.12 or later; upgrade that "
+        "agent 'ada' runs signet 0.12.1800; this coordinator needs 0.13 or later; upgrade that "
         "agent");
   CHECK(fixture.warned(refusal->text));
   CHECK(fixture.machine().roster().members().empty());
-  hello.job_version = 10;
+  hello.job_version = 11;
   fixture.tell("1", hello);
   CHECK(fixture.last<Welcome>("1") != nullptr);
 }

@@ -38,6 +38,21 @@ TEST_CASE("a forecast looks ahead by a time or by rows", "[core][job][tables]") 
   CHECK(data_of(start + "ahead = 24").series.ahead_rows == 24);
 }
 
+TEST_CASE("only an anomaly job has a share of false alarms, which its model keeps",
+          "[core][job][tables]") {
+  const std::string alarms = "alarms.false_alarms = 0.002\nname = \"x\"\n";
+  const std::string model = "[model]\ninput = [2]\nlayers = [{ type = \"dense\", units = 2 }]\n";
+  const auto job = parse_job(alarms + model + "loss = \"reconstruction\"", "x.toml");
+  REQUIRE(job);
+  CHECK(*parse_job(canonical_text(*job), "again") == *job);
+  const auto card = card_from_metadata(to_metadata(model_card(*job)), nullptr);
+  REQUIRE(card);
+  CHECK(card->false_alarms == 0.002);
+  const auto refused = parse_job(alarms + model, "x.toml");
+  REQUIRE_FALSE(refused);
+  CHECK(refused.error().message.contains("only an anomaly job has a threshold"));
+}
+
 TEST_CASE("a feature can be the logarithm of its column", "[core][job][tables]") {
   const auto job = job_with("targets = [\"y\"]\nfeatures = [\"a\", { log = \"b\" }, \"log(c)\"]");
   REQUIRE(job);

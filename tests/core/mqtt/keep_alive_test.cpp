@@ -19,6 +19,12 @@ TEST_CASE("a metered link pings more often only behind a router that forgets it"
   CHECK(after({90'000}) == 220);
 }
 
+TEST_CASE("a broker that limits the keep-alive gets the usual one", "[core][mqtt]") {
+  KeepAlive link(true);
+  link.note_rejected_identifier();
+  CHECK(link.interval() == seconds(30));
+}
+
 TEST_CASE("other links always ping after 30 seconds", "[core][mqtt]") {
   KeepAlive link(false);
   for (const int lasted : {60, 60, 90'000}) {

@@ -1,7 +1,7 @@
 signet_add_tests(platform
   SOURCES board_test.cpp byte_comparison_test.cpp zmq/connections_test.cpp net/control_test.cpp net/dialler_test.cpp files/dated_name_test.cpp files/disk_use_test.cpp zmq/encrypted_test.cpp files/files_test.cpp net/keys_test.cpp log_test.cpp
           machine_test.cpp system_manager_test.cpp net/private_socket_test.cpp net/reach_test.cpp net/socket_owner_test.cpp
-          process/restarts_test.cpp process/service_test.cpp process/signals_test.cpp process/supervised_test.cpp threads/team_test.cpp
+          process/child_process_test.cpp process/restarts_test.cpp process/service_test.cpp process/signals_test.cpp process/supervised_test.cpp threads/team_test.cpp
           files/process_lock_test.cpp process/control_group_test.cpp process/out_of_memory_test.cpp zmq/transport_faults_test.cpp
           zmq/transport_test.cpp threads/worker_test.cpp
   LINK signet::platform PkgConfig::SYSTEMD Threads::Threads)

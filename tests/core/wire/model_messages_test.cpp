@@ -54,7 +54,7 @@ TEST_CASE("a board's report has printable reasons and finite figures", "[wire]")
 }
 
 TEST_CASE("a report without alarms differs from none", "[wire]") {
-  const AlarmReport two{38, {{"clog", 3, 0}, {"Lager \"heiß\"", 7, 6}}, 734}, quiet{0, {}, 0};
+  const AlarmReport two{38, 734}, quiet{0, 0};
   for (const auto& alarms : {std::optional<AlarmReport>(), std::optional(AlarmReport()),
                              std::optional(two), std::optional(quiet)}) {
     const ModelMessage message = ModelReport{{}, 1, {{.job = "pumps", .alarms = alarms}}};
@@ -65,16 +65,10 @@ TEST_CASE("a report without alarms differs from none", "[wire]") {
 }
 
 TEST_CASE("a report of alarms stays within its limits", "[wire]") {
-  AlarmReport sent{250, {{"no day", 0, 0}, {"a\nb\x1b", 200, 200}}, 5000};
-  sent.classes.resize(3 * kAlarmClassesMax, {"clog", 1, 1});
+  const AlarmReport sent{250, 5000};
   const auto decoded = received(ModelReport{{}, 1, {{.job = "pumps", .alarms = sent}}});
   REQUIRE(decoded);
-  const AlarmReport got =
-      std::get<ModelReport>(*decoded).models.at(0).alarms.value_or(AlarmReport());
-  CHECK(got.left_out_percent == 100);
-  CHECK(got.unanswered_in_1000 == 1000U);
-  CHECK(got.classes.size() == kAlarmClassesMax);
-  CHECK((got.classes.at(0) == ClassAlarms{"a?b?", kAlarmDays, kAlarmDays - 1}));
+  CHECK((std::get<ModelReport>(*decoded).models.at(0).alarms == AlarmReport{100, 1000}));
 }
 
 }  // namespace signet::model_messages_test
