@@ -739,8 +739,8 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const page = pages.laptop;
     const hasNoAccuracy = async () => assert.doesNotMatch(await text(page, "main:not([hidden])"), /untested|trivial|accuracy|(?<!recall )100\.0/i);
-    await shows(pages, "faults", card("pumps"), new RegExp(`✓ training is healthy[^]*prediction service[^]*Run 2 has false alarms in ${counted} normal samples[^]*Weakest class\\s+'<b>clog'[^]*False alarms in 1,000`));
-    await shows(pages, "faults", "#state.good", /^No problems with the training$/);
+    await shows(pages, "faults", card("pumps"), new RegExp(`✓ training is healthy[^]*Run 2 has false alarms in ${counted} normal samples[^]*Weakest class\\s+'<b>clog'[^]*False alarms in 1,000`));
+    await shows(pages, "faults", "#state.good", /^No problems$/);
     await hasNoAccuracy();
     await go(pages, "Last run");
     await shows(pages, "faults-run", "#quality .word", new RegExp(`^False alarms: ${counted} normal samples, weakest recall \\d+\\s%$`));
@@ -757,10 +757,10 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     // The fault comes back on the other pump. The name of its class is the owner's text.
     fleet.write("west.csv", pumpLog({ seed: 2, level: 30, days: 5, clogDay: 4 }));
     const said = await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
-    assert.match(said, /left out: 20 % on 'west'[^]*needs attention: .*'<b>clog' on 'west' \(1 of the last 7 days of its log, the newest 1 day before its end\)/);
+    assert.match(said, /left out: 20 % on 'west'[^]*needs attention: .*'<b>clog' on 'west' \(1 alarm\)/);
     assert.match(await (await fetch(`${fleet.address}/metrics`)).text(), /^signet_board_unanswered_alarms\{board="west",training="pumps",class="<b>clog"\} 1/m);
     await go(pages, "Fleet");
-    await shows(pages, "alarms", card("pumps"), /needs attention[^]*'<b>clog' on 'west'[^]*sudo signet-agent label[^]*west\s+run 3[^\n]*unanswered alarms/);
+    await shows(pages, "alarms", card("pumps"), /needs attention[^]*'<b>clog' on 'west'[^]*signet alarms[^]*west\s+run 3[^\n]*unanswered alarms/);
     await shows(pages, "alarms", card("pumps"), /^pumps\s+! needs attention\s+Alarms on west: <b>clog\n[^]*names a fault in 0\.6 % of the last week's rows on 'west' \(including real faults[^]*Run 3 has false alarms/);
     const heading = await page.locator(`${card("pumps")} .alarms`).boundingBox();
     for (const green of await page.locator(".good:visible").all()) assert.ok((await green.boundingBox()).y > heading.y);
@@ -769,11 +769,17 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
       for (const board of boards) if (board.name === "east") Object.assign(board.models[0], { alarms: null, alarms_unknown: true });
     });
     await page.locator(`${card("pumps")} summary`).click();
-    await shows({ laptop: page }, "alarms-notes", `${card("pumps")} details`, /west: Unanswered alarms of '<b>clog' on 1 of the last 7 days.*It leaves out 20 %[^]*east: It does not report its alarms/);
+    await shows({ laptop: page }, "alarms-notes", `${card("pumps")} details`, /west: 1 unanswered alarm of '<b>clog'.*It leaves out 20 %[^]*east: Its alarms may be missing/);
     await page.locator(`${row("pumps", "west")} a.name`).click();
-    await shows({ laptop: page }, "alarms-board", "#board-models", /sudo signet-agent label[^]*'<b>clog'/);
+    await shows({ laptop: page }, "alarms-board", "#board-models", /Its alarms \(1 unanswered\)[^]*signet alarms[^]*'<b>clog'/);
     await hasNoAccuracy();
     await page.unrouteAll({ behavior: "wait" });
+    await page.reload();
+    await shows({ laptop: page }, "alarms-count", "#to-alarms", /^Alarms \(1\)$/);
+    await page.getByRole("link", { name: /^Its alarms/ }).click();
+    await shows({ laptop: page }, "alarms-from-board", "h1", /^Alarms of west$/);
+    await pages.phone.locator(`${card("pumps")} .alarms a`).click();
+    await shows({ phone: pages.phone }, "alarms-from-card", "h1", /^Alarms of west$/);
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
   } catch (error) {
     console.error(fleet.log());
@@ -791,21 +797,18 @@ test("a phone shows each board's week of alarms, and the command that answers on
     fleet.write("east.labels", "from,to,label\n2026-03-01 14:00,2026-03-01 14:40,<b>clog\n");
     fleet.write("west.csv", pumpLog({ seed: 2, level: 30 }));
     fleet.write("pumps.toml", await fleet.signet("init", "east.csv", "--faults", "--agents", "2", "--name", "pumps"));
-    for (const name of ["east", "west"]) fleet.serveAgent(name);
+    const agents = ["east", "west"].map((name) => fleet.serveAgent(name));
     await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const page = pages.phone;
     await go(pages, "Alarms");
-    await shows(pages, "week-silent", "#silences", /east, west: The prediction service is not running.*signet-predict@pumps/);
-    assert.equal(await text(page, "#state"), "None reported");
-
-    await fleet.startPredictions("west", "pumps");
-    await shows(pages, "week-quiet", "#alarm-boards", /^west\s+No alarms$/);
+    await shows(pages, "week-quiet", "#alarm-boards", /^east\s+No alarms\s+west\s+No alarms$/);
+    await fleet.stop(agents[0]);
     const dayOfLog = (day, clogDay) => pumpLog({ seed: 2, level: 30, days: day, clogDay }).split("\n").slice(1 + 1440 * (day - 1)).join("\n");
     appendFileSync(join(fleet.folder, "west.csv"), [4, 5, 6, 7, 8, 9].map((day) => dayOfLog(day, day % 2 === 0 ? 0 : day)).join(""));
     await shows(pages, "week", "#alarm-boards", /west\s+3 of 3 alarms unanswered[^]*<b>clog\s+unanswered\s+2026-03-09 14:00:00 to 14:39:01 · 40 rows/);
     assert.equal(await page.locator("#alarm-boards b, #alarms-view form").count(), 0);
-    assert.match(await text(page, "#silences"), /\seast: The prediction service/);
+    await shows(pages, "week-silent", "#silences", /\seast: Not connected/);
     // Each bar lies above the name of its day.
     const bars = await page.locator(".week .unanswered").all();
     assert.equal(bars.length, 3);
@@ -823,9 +826,183 @@ test("a phone shows each board's week of alarms, and the command that answers on
     await shows(pages, "week-board", "#alarm-boards", /'2026-03-07 14:39:01' normal[^]*'2026-03-05 14:39:01' normal/);
     assert.equal(await text(page, "h1"), "Alarms of west");
     await go(pages, "Fleet");
-    await shows(pages, "week-fleet", "#state.wait", /^2 unanswered alarms$/);
+    await shows(pages, "week-fleet", "#state.wait", /^1 job needs attention$/);
     assert.equal(await text(page, "#to-alarms"), "Alarms (2)");
     for (const one of Object.values(pages)) assert.deepEqual(one.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+/** What the clipboard holds, as the owner would paste it. */
+async function pasted(page) {
+  const other = await page.context().newPage();
+  await other.setContent("<textarea></textarea>");
+  await other.locator("textarea").press("ControlOrMeta+V");
+  const words = await other.locator("textarea").inputValue();
+  await other.close();
+  return words;
+}
+
+test("another machine opens the page with its key, and the keyboard copies each command exactly", async () => {
+  const fleet = new Fleet();
+  const fault = "blocked  valve";
+  const paste = (words) => execFileSync("sh", ["-c", words], { cwd: fleet.folder, env: { PATH: `${process.env.SIGNET_PROGRAMS}/cli:${process.env.PATH}` } });
+  const addDay = (day) => appendFileSync(join(fleet.folder, "west.csv"), pumpLog({ seed: 2, level: 30, days: day, clogDay: day }).split("\n").slice(1 + 1440 * (day - 1)).join("\n"));
+  try {
+    fleet.pageHost = "0.0.0.0"; // Such a page trusts no connection without the key.
+    await fleet.startCoordinator(["serve"]);
+    assert.equal((await fetch(fleet.address)).status, 401);
+    const [key] = /\?key=\w+/.exec(await fleet.signet("page"));
+    const page = await open(`${fleet.address}/${key}`, laptop);
+    const pages = { laptop: page };
+    assert.doesNotMatch(page.url(), /key/);
+    await page.locator("#token-command + .copy").press("Enter");
+    assert.equal(await pasted(page), "signet token");
+    await page.goto(`${fleet.address}/#runs`);
+    await shows(pages, "no-runs", "#no-runs", /There is no run yet\. Begin with the first steps/);
+    await go(pages, "Alarms");
+    await shows(pages, "no-boards", "#no-alarms", /No board has joined yet/);
+    assert.equal(await text(page, "#state.off"), "No boards yet");
+
+    fleet.write("east.csv", pumpLog({ seed: 1, level: 20, clogDay: 1 }));
+    fleet.write("east.labels", `from,to,label\n2026-03-01 14:00,2026-03-01 14:40,${fault}\n`);
+    fleet.write("west.csv", pumpLog({ seed: 2, level: 30 }));
+    for (const name of ["east", "west"]) fleet.serveAgent(name);
+    await shows(pages, "no-job", "#no-alarms", /signet init logs --boards --anomalies[^]*signet start job\.toml/);
+    await page.goto(`${fleet.address}/#alarms/south`);
+    await shows(pages, "no-such-board", "#no-alarms", /No board has such a name\. Fleet lists all boards/);
+
+    fleet.write("pumps.toml", await fleet.signet("init", "east.csv", "--faults", "--agents", "2", "--name", "pumps"));
+    await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
+    await page.goto(`${fleet.address}/#alarms/west`);
+    await shows(pages, "watched", "#state.good", /No alarms/);
+    addDay(4);
+    await shows(pages, "one-alarm", "#alarm-boards", /14:39:01 · 40 rows/);
+    const confirm = `signet label west '2026-03-04 14:00:00' '2026-03-04 14:39:01' '${fault}'`;
+    assert.equal(await page.locator("#alarm-boards .command").first().innerText(), confirm);
+    await page.locator("h1").focus();
+    const hasFocus = () => page.evaluate(() => document.activeElement.matches("#alarm-boards .copy"));
+    for (let presses = 0; presses < 10 && !(await hasFocus()); presses++) await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    assert.equal(await text(page, "#copied"), "The command is copied.");
+
+    addDay(5);
+    await shows(pages, "two-alarms", "#alarm-boards", /2 of 2 alarms unanswered[^]*To answer all without judging them/);
+    assert.equal(await page.evaluate(() => String(getSelection())), confirm);
+    assert.ok(await hasFocus());
+    assert.equal(await pasted(page), confirm);
+
+    await fleet.signet("label", "west", "2026-03-04 13:50", "2026-03-04 14:05", "normal");
+    paste(confirm);
+    await shows(pages, "refused", "#alarm-boards", /unanswered: mark refused[^]*refused the last mark: it overlaps a period with another class/);
+    await page.locator(".for-all .copy").click();
+    paste(await pasted(page));
+    await shows(pages, "left-out", "#state.good", /^2 alarms, answered$/);
+
+    await page.setViewportSize(phone.viewport);
+    await page.evaluate(() => (document.documentElement.style.fontSize = "200%"));
+    assert.ok(await fits(page), "large text is wider than a phone");
+    assert.deepEqual(page.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("a spent privacy budget is shown, and no view advises another run", async () => {
+  const fleet = new Fleet(1);
+  try {
+    fleet.write("job.toml", `name = "private"
+data = { format = "csv", classes = 3, label = "label" }
+model.layers = [{ type = "dense" }]
+privacy = { epsilon = 3, ranges = { a = [0, 4], b = [0, 4], c = [0, 4] } }
+stop.rounds = 200
+round.agents = 1
+`);
+    fleet.write("attic.csv", fleet.log("data/train.csv"));
+    fleet.write("agent.toml", 'privacy = { epsilon_max = 4, ledger = "ledger" }\n');
+    await fleet.startCoordinator(["serve"]);
+    fleet.serveAgent("attic", "--config", "agent.toml");
+    await fleet.signet("start", "job.toml", "--wait");
+    const pages = { phone: await open(fleet.address) };
+    await shows(pages, "budget", card("private"), /✓ training is healthy[^]*Run 1 was not evaluated[^]*epsilon left[^]*2\.\d+ of 4/);
+    await go(pages, "Last run");
+    await shows(pages, "private-model", "#model", /Boards do not report which model of a private job they use/);
+    await fleet.signet("start", "job.toml", "--wait");
+    await shows(pages, "spent-run", "#attention", /privacy budget is spent: 'attic'[^]*signet retire private/);
+    assert.doesNotMatch(await text(pages.phone, "#run-view"), /signet start/);
+    await go(pages, "Fleet");
+    await shows(pages, "spent", card("private"), /needs attention[^]*0(\.\d+)? of 4\s+spent budget/);
+    await pages.phone.locator(`${row("private", "attic")} a.name`).click();
+    await shows(pages, "spent-board", "#board-models", /Privacy budget: epsilon 0(\.\d+)? of 4 is left/);
+    assert.deepEqual(pages.phone.errors, []);
+  } finally {
+    await fleet.end();
+  }
+});
+
+test("a late board, a stopped run and a retired job are worded as they are", async () => {
+  const fleet = new Fleet();
+  const addBoard = (name) => {
+    fleet.write(`${name}.csv`, roomLog({ seed: name.length }));
+    return fleet.serveAgent(name);
+  };
+  try {
+    fleet.write("job.toml", roomJob.replace("agents = 3", "agents = 2"));
+    await fleet.startCoordinator(["serve"]);
+    for (const name of ["attic", "cellar"]) addBoard(name);
+    await fleet.signet("start", "job.toml", "--wait", "--rounds", "300");
+    addBoard("greenhouse");
+    const page = await open(fleet.address);
+    const pages = { phone: page };
+    await shows(pages, "late-board", card("room"), /2 boards connected, and 1 more that only uses the model/);
+    await go(pages, "Last run");
+    await shows(pages, "without-late-board", "#boards", /attic/);
+    assert.doesNotMatch(await text(page, "#run-view"), /greenhouse|not in this run/);
+
+    const trainLong = async (id) => {
+      await fleet.signet("start", "job.toml", "--fresh");
+      await soon("rounds", async () => (await fleet.run()).status.id === id && (await fleet.run()).status.round > 120);
+    };
+    await trainLong("2");
+    await fleet.signet("stop");
+    await page.goto(`${fleet.address}/#run/2`);
+    await shows(pages, "stopped", "#waiting", /Continue it with: signet resume 2/);
+    await rewrite(page, "run?*", (run) => {
+      run.download = run.status.best_model = "best.safetensors";
+      Object.assign(run.status, { best_accuracy: 0.987, best_balanced_accuracy: null });
+      run.status.quality.is_earlier = false;
+    });
+    await shows(pages, "stopped-result", "#quality", /Its best model: accuracy 98\.7 %[^]*Last evaluation/);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await trainLong("3");
+    await shows(pages, "stopped-and-busy", "#waiting", /It can be continued when run 3 is over/);
+    await fleet.signet("stop");
+
+    await rewrite(page, "runs*", ({ runs }) => Object.assign(runs[0], { standing: "declined", declined_by: ["attic", "cellar"] }));
+    await go(pages, "All runs");
+    await shows(pages, "declined-by", "#run-list", /declined · by attic, cellar/);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    const { x, y, width, height } = await page.locator("#run-list li:last-child .name").boundingBox();
+    assert.ok(height >= 44);
+    await page.touchscreen.tap(x + width - 2, y + height - 2);
+    await shows(pages, "tapped", "h1", /^Run 1: room$/);
+    await rewrite(page, "run?*", (run) => {
+      run.good = false;
+      run.status.standing = "declined";
+      run.users = 1;
+    });
+    await shows(pages, "declined-in-use", "#model", /It is in use on 1 board\./);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await fleet.signet("retire", "room");
+    await shows(pages, "retired-run", "#model", /Its job is retired/);
+    assert.deepEqual(page.errors, []);
   } catch (error) {
     console.error(fleet.log());
     throw error;

@@ -116,6 +116,7 @@ export class Fleet {
     this.folder = mkdtempSync(join(tmpdir(), "signet-page-"));
     this.boards = boards;
     this.children = [];
+    this.pageHost = "127.0.0.1";
     mkdirSync(join(this.folder, "data"));
     writeFileSync(join(this.folder, "data", "train.csv"), samples(900));
     writeFileSync(join(this.folder, "data", "test.csv"), samples(300));
@@ -146,7 +147,7 @@ export class Fleet {
     const pages = () => this.log().split("the status page is at").length;
     this.coordinator = this.start(
       join(programs, "coordinator", "signet-coordinator"),
-      [...words, "--listen", `tcp://127.0.0.1:${this.port}`, "--page", `http://127.0.0.1:${this.pagePort}`, "--progress", "none"],
+      [...words, "--listen", `tcp://127.0.0.1:${this.port}`, "--page", `http://${this.pageHost}:${this.pagePort}`, "--progress", "none"],
       "coordinator.log",
       this.calendar,
     );
@@ -170,14 +171,6 @@ export class Fleet {
   serveAgent(name, ...options) {
     const words = ["serve", "--name", name, "--coordinator", `tcp://127.0.0.1:${this.port}`, "--data", `${name}.csv`, ...options];
     return this.start(join(programs, "agent", "signet-agent"), words, `${name}.log`);
-  }
-
-  /** Returns once the service follows the board's log. */
-  async startPredictions(name, job) {
-    const log = `${name}-predictions.log`;
-    const child = this.start(join(programs, "agent", "signet-agent"), ["predict", `${name}.${job}.safetensors`, "--follow", `${name}.csv`], log);
-    await soon("the prediction service", () => this.log(log).includes("waiting for new samples"));
-    return child;
   }
 
   /** Starts the agent again whenever it ends, as a service does, until `stop()` of the result. */

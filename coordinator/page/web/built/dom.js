@@ -38,8 +38,11 @@ export function boardAddress(name) {
 export function downloadLink(id, text = "download", className = "") {
     return Object.assign(link(`data/model?id=${encodeURIComponent(id)}`, text, className), { download: "" });
 }
+export function alarmsAddress(name) {
+    return `#alarms/${encodeURIComponent(name)}`;
+}
 export function command(words) {
-    return make("code", "command", words);
+    return join("span", "typed", make("code", "command", words), Object.assign(make("button", "copy"), { type: "button", ariaLabel: "Copy the command" }));
 }
 export function prose(text, typed = command) {
     return text.split(/((?<!\w)'[^']*'(?!\w)|`[^`]+`)/).map((part, i) => (i % 2 === 1 && part.startsWith("`") ? typed(part.slice(1, -1)) : part));
@@ -54,17 +57,39 @@ export function setWord(element, mood, text) {
     if (mood !== "")
         element.classList.add(mood);
 }
+export function keyed(key, element) {
+    element.dataset["key"] = key;
+    return element;
+}
+function keyOf(element) {
+    return element.getAttribute("data-key");
+}
+function replace(old, element) {
+    const focusable = "a, input, button";
+    const focused = [...old.querySelectorAll(focusable)].findIndex((one) => one === document.activeElement);
+    old.replaceWith(element);
+    if (focused >= 0)
+        element.querySelectorAll(focusable)[focused]?.focus({ preventScroll: true });
+}
 export function update(parent, made) {
+    const wanted = new Set(made.map(keyOf));
+    for (const old of [...parent.children])
+        if (keyOf(old) !== null && !wanted.has(keyOf(old)))
+            old.remove();
+    const kept = new Map([...parent.children].map((old) => [keyOf(old), old]));
+    kept.delete(null);
     made.forEach((element, i) => {
-        const old = parent.children[i];
-        if (old === undefined)
-            parent.append(element);
-        else if (!old.isEqualNode(element)) {
-            const focused = [...old.querySelectorAll("a, input")].findIndex((one) => one === document.activeElement);
-            old.replaceWith(element);
-            if (focused >= 0)
-                element.querySelectorAll("a, input")[focused]?.focus({ preventScroll: true });
+        const [old = null, same] = [parent.children[i], kept.get(keyOf(element))];
+        kept.delete(keyOf(element));
+        if (same !== undefined) {
+            if (same !== old)
+                parent.insertBefore(same, old);
+            update(same, [...element.children]);
         }
+        else if (old === null || keyOf(old) !== null || keyOf(element) !== null)
+            parent.insertBefore(element, old);
+        else if (!old.isEqualNode(element))
+            replace(old, element);
     });
     while (parent.children.length > made.length)
         parent.lastElementChild?.remove();

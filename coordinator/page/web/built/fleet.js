@@ -9,7 +9,7 @@ let refreshes = 0;
 function needAttention(some, all, thing) {
     return ["wait", `${some.toLocaleString("en")}${some === all ? "" : ` of ${all.toLocaleString("en")}`} ${thing}${all === 1 ? "" : "s"} need${some === 1 ? "s" : ""} attention`];
 }
-function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems, reconnecting }, runs) {
+function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems, reconnecting }) {
     const sick = jobs.filter(({ healthy }) => !healthy).length;
     const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
     if (sick > 0)
@@ -22,8 +22,7 @@ function stateOf({ jobs, problem, unknown_boards: unknown }, { total, problems, 
         return ["off", "Boards are reconnecting"];
     if (total === 0)
         return ["off", "No boards yet"];
-    const watchesMachines = runs.some((run) => run.is_of_faults && jobs.some(({ name }) => name === run.job));
-    return ["good", watchesMachines ? "No problems with the training" : "No problems"];
+    return ["good", "No problems"];
 }
 function cardOf(job) {
     const card = cards.get(job) ?? new JobCard(job);
@@ -43,7 +42,7 @@ export async function refreshFleet(run) {
     const [[rest, fleet], runs] = await Promise.all([ask(cardOf("")), allRuns(run)]);
     const shown = [...(await Promise.all(jobNames(status, fleet).map(cardOf).map(ask))), [rest, fleet]];
     if (refresh !== refreshes)
-        return stateOf(status, fleet, runs);
+        return stateOf(status, fleet);
     const isMissed = find.value !== "" && shown.every(([, { matching }]) => matching === 0);
     setText(byId("connected"), isMissed ? "No board has such a name." : fleet.total === 0 ? "" : `${fleet.connected.toLocaleString("en")} of ${count(fleet.total, "board")} connected`);
     find.hidden = fleet.total <= listedAtFirst && find.value === "";
@@ -56,5 +55,5 @@ export async function refreshFleet(run) {
     const nights = runs.filter(({ id }) => /^\d+$/.test(id)).sort((a, b) => a.time - b.time);
     for (const [card, boards] of shown)
         card.show(run, nights.filter(({ job }) => job === card.name), boards);
-    return stateOf(status, fleet, runs);
+    return stateOf(status, fleet);
 }

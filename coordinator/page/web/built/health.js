@@ -1,10 +1,10 @@
 import { isOver } from "./data.js";
 import { byId, command, join, make, prose, update } from "./dom.js";
-import { capital, signet } from "./words.js";
+import { capital, typed } from "./words.js";
 export function remedyLines(run, problems) {
-    const typed = (words) => command(words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words);
+    const shown = (words) => command(typed(run, words));
     const remedies = new Map(problems.filter(({ remedy }) => remedy !== "").map((one) => [one.remedy + one.command, one]));
-    return [...remedies.values()].map(({ remedy, command: words }) => join("p", "", ...prose(remedy, typed), ...(words === "" ? [] : [": ", typed(words)])));
+    return [...remedies.values()].map(({ remedy, command: words }) => join("p", "", ...prose(remedy, shown), ...(words === "" ? [] : [": ", shown(words)])));
 }
 function healthAfter({ status }) {
     return isOver(status) ? status.jobs.find(({ name, last_run: last }) => name === status.job && last === status.id) : undefined;

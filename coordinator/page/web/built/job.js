@@ -1,6 +1,6 @@
 import { Chart } from "./chart.js";
 import { isOver, scoreInUse, scoreOf } from "./data.js";
-import { boardAddress, byId, child, join, link, make, prose, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { alarmsAddress, byId, child, join, link, make, prose, runLink, setText, setWord, showFacts, update } from "./dom.js";
 import { remedyLines } from "./health.js";
 import { modelTable, reasons, runOf } from "./models.js";
 import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, recallText, runState, wrongOf } from "./words.js";
@@ -76,7 +76,7 @@ export class JobCard {
     chart = null;
     constructor(name) {
         this.name = name;
-        this.part("button").addEventListener("click", () => {
+        this.part(".more").addEventListener("click", () => {
             this.listed = this.hasAll ? listedAtFirst : this.listed + listedPerClick;
         });
     }
@@ -87,11 +87,9 @@ export class JobCard {
         this.element.hidden = this.name === "" && fleet.matching === 0;
         this.element.classList.toggle("sick", isSick);
         setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" || fleet.reconnecting ? "" : "✓ training is healthy");
-        update(this.part(".alarms"), fleet.alarms.map(({ board, classes }) => join("p", "wait", "Alarms on ", link(boardAddress(board), board), `: ${classes.join(", ")}`)));
+        update(this.part(".alarms"), fleet.alarms.map(({ board, classes }) => join("p", "wait", "Alarms on ", link(alarmsAddress(board), board), `: ${classes.join(", ")}`)));
         const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text))];
         lines.push(...remedyLines(run, [...(health?.problems ?? []), ...(run.status.job === this.name ? run.problems : [])]));
-        if (!isSick && runs.some((one) => one.is_of_faults))
-            lines.push(make("p", "note", "This is the state of the training, not of the machines. For alerts within minutes, run the prediction service on the boards."));
         update(this.part(".health"), this.name === "" ? [] : [...lines, ...openRunLines(run, this.name, runs.at(-1), isSick)]);
         const last = runs.filter(({ state }) => state === "done").at(-1);
         this.showResult(last, nights, isSick, fleet);
@@ -103,7 +101,7 @@ export class JobCard {
     showResult(last, nights, isSick, { alarms, last_week: lastWeek }) {
         const night = nights.find(({ run }) => run === last);
         const facts = [...(night === undefined || nights.length > 1 ? [] : figuresOf(night)), ...(last === undefined ? [] : findings(last))];
-        this.part(".nights").hidden = nights.length === 0 && facts.length === 0 && lastWeek === "";
+        this.part(".nights").hidden = last === undefined && lastWeek === "";
         this.part(".last-week").hidden = lastWeek === "";
         setText(this.part(".last-week"), lastWeek === "" ? "" : `${capital(lastWeek)}.`);
         update(this.part(".verdict"), last === undefined ? [] : [verdictLine(last, night, isSick, alarms.length > 0)]);
@@ -132,8 +130,8 @@ export class JobCard {
     showBoards({ boards, matching, in_use: inUse }, last) {
         update(this.part(".table"), boards.length === 0 ? [] : [modelTable(boards, this.name)]);
         this.hasAll = matching <= this.listed;
-        this.part("button").hidden = matching <= listedAtFirst;
-        setText(this.part("button"), this.hasAll ? "Show fewer" : `Show more (${(matching - this.listed).toLocaleString("en")} left)`);
+        this.part(".more").hidden = matching <= listedAtFirst;
+        setText(this.part(".more"), this.hasAll ? "Show fewer" : `Show more (${(matching - this.listed).toLocaleString("en")} left)`);
         const models = matching <= listedAtFirst ? [] : inUse.filter(({ job }) => job === this.name);
         update(this.part(".in-use"), models.map((model, i) => join("span", "", i === 0 ? "In use: " : ", ", runOf(model), ` on ${count(model.boards, "board")}`)));
         const notes = [...(last?.warnings ?? []).map((text) => join("p", "note", make("b", "", `Run ${last?.id ?? ""}: `), ...prose(text))), ...reasons(boards, this.name)];

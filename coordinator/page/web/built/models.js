@@ -1,4 +1,4 @@
-import { boardAddress, byId, join, link, make, prose, runLink, table, tableRow, update } from "./dom.js";
+import { alarmsAddress, boardAddress, byId, join, link, make, prose, runLink, table, tableRow, update } from "./dom.js";
 import { remedyLines } from "./health.js";
 import { capital, count, date, figure, measured, number, result, time } from "./words.js";
 export function runOf({ id, listed }) {
@@ -28,16 +28,19 @@ function offerText({ state, offered, reason }) {
     }
 }
 function wrongOn({ is_of_faults: isOfFaults, alarms }) {
-    return !isOfFaults ? "" : alarms === null ? "mistakes" : "false alarms";
+    return !isOfFaults ? "" : (alarms?.left_out_percent ?? null) === null ? "mistakes" : "false alarms";
 }
 function alarmTexts({ alarms, alarms_unknown: isUnknown }) {
-    if (alarms === null)
-        return isUnknown ? ["It does not report its alarms, as with a privacy budget"] : [];
-    const texts = alarms.classes.map(({ name, days, newest_age_days: age }) => `Unanswered alarms of '${name}' on ${String(days)} of the last 7 days of its log, the newest ${age === 0 ? "on the last day" : `${count(age, "day")} before its end`}`);
-    const share = alarms.unanswered_in_1000 ?? 0;
-    if (share > 0)
-        texts.push(`Its model names a fault in ${(share / 10).toFixed(1)} % of the last week's rows, including real faults, but not answered rows`);
-    return alarms.left_out_percent === 0 ? texts : [...texts, `It leaves out ${String(alarms.left_out_percent)} % of its rows, which are near alarms`];
+    const [share, leftOut] = [alarms?.unanswered_in_1000 ?? 0, alarms?.left_out_percent ?? 0];
+    return [
+        isUnknown ? "Its alarms may be missing" : "",
+        ...(alarms?.classes ?? []).map(({ name, count: all }) => `${count(all, "unanswered alarm")} of '${name}'`),
+        share === 0 ? "" : `Its model names a fault in ${(share / 10).toFixed(1)} % of the last week's rows, including real faults, but not answered rows`,
+        leftOut === 0 ? "" : `It leaves out ${String(leftOut)} % of its rows, which are near alarms`,
+    ].filter((text) => text !== "");
+}
+function budgetText({ epsilon_max: limit, epsilon_left: left }) {
+    return limit === null ? "" : `${left === null ? "?" : number(left)} of ${number(limit)}`;
 }
 function troubles({ failure, problems, connected, heard }) {
     const contact = heard === null ? "It has never connected" : `Last contact ${date(heard)}`;
@@ -55,6 +58,7 @@ export function modelTable(boards, job) {
     const scores = models.map((model) => (model === undefined ? null : measured(model, [], hasMistakes && model.is_of_faults ? "mistakes" : wrongOn(model))));
     const measure = scores.find((score) => score !== null)?.name;
     const hasLive = models.some((model) => (model?.live_error ?? null) !== null);
+    const hasBudgets = boards.some((board) => budgetText(board) !== "");
     const rows = boards.map((board, i) => {
         const [model, score = null] = [models[i], scores[i]];
         const [live, trivial] = [model?.live_error ?? null, model?.live_trivial_error ?? null];
@@ -64,11 +68,13 @@ export function modelTable(boards, job) {
             cells.push(make("td", blamed === "score" ? "bad" : "", score === null ? "–" : `${score.name === measure ? "" : `${score.name} `}${figure(score)}`));
         if (hasLive)
             cells.push(make("td", blamed === "live" ? "figure bad" : "figure", live === null ? "–" : `${number(live)} / ${number(trivial)}`));
+        if (hasBudgets)
+            cells.push(make("td", "figure", budgetText(board) === "" ? "–" : budgetText(board)));
         const [{ mood, text: state }] = board.states;
         cells.push(mood === "good" && model?.state === "declined" ? make("td", "off", `declined run ${model.offered}`) : make("td", mood, state));
         return tableRow(link(boardAddress(board.name), board.name, "name"), cells);
     });
-    return table(["board", "model", ...(measure === undefined ? [] : [measure]), ...(hasLive ? ["live error / trivial"] : []), "state"], rows);
+    return table(["board", "model", ...(measure === undefined ? [] : [measure]), ...(hasLive ? ["live error / trivial"] : []), ...(hasBudgets ? ["epsilon left"] : []), "state"], rows);
 }
 function modelLines(model) {
     const score = result(model, [], wrongOn(model));
@@ -78,9 +84,15 @@ function modelLines(model) {
     lines.push(...alarmTexts(model).map((text) => make("p", "note", text)));
     return lines;
 }
+function alarmsLink({ name, models }) {
+    const unanswered = models.flatMap(({ alarms }) => alarms?.classes ?? []).reduce((sum, one) => sum + one.count, 0);
+    return join("p", "", link(alarmsAddress(name), unanswered === 0 ? "Its alarms" : `Its alarms (${unanswered.toLocaleString("en")} unanswered)`, "all"));
+}
 export function showBoardModels(run, board) {
     update(byId("board-models"), board === undefined ? [] : [
         ...[board.software, ...troubles(board)].map((text) => make("p", "note", text)),
+        ...(budgetText(board) === "" ? [] : [make("p", "", `Privacy budget: epsilon ${budgetText(board)} is left`)]),
+        ...(run.status.serving ? [alarmsLink(board)] : []),
         ...board.states.slice(1).map(({ mood, text }) => make("p", mood, text)),
         ...remedyLines(run, board.remedies ?? []),
         ...board.models.filter(({ state }) => state !== "other_data").flatMap(modelLines),

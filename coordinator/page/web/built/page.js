@@ -2,6 +2,7 @@ import { refreshAlarmLink, refreshAlarms } from "./alarms.js";
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } from "./contact.js";
+import { serveCopyButtons } from "./copy.js";
 import { NoAnswer, askBoard, askFleet, askRun, isOver, trafficOf } from "./data.js";
 import { byId, setText, setWord, showAnswer } from "./dom.js";
 import { refreshFleet } from "./fleet.js";
@@ -47,11 +48,16 @@ function showLearning({ learning, status }) {
     showAnswer("learning", mood, word, capital(learning.text));
 }
 function nextStep(shown, state) {
-    if (!shown.status.serving || !isOver(shown.status))
+    const { status, earlier, open_run: openRun } = shown;
+    const problems = status.jobs.find(({ name }) => name === status.job)?.problems ?? [];
+    const canTrain = !problems.some(({ problem, needs_action: needsAction }) => problem === "spent_budget" && needsAction);
+    if (!status.serving || !isOver(status) || !canTrain)
         return "";
     if (!["stopped", "interrupted"].includes(state))
-        return shown.earlier ? "" : `Begin another run with: ${signet(shown, "start JOB")}`;
-    return /^\d+$/.test(shown.status.id) ? `Continue it with: ${signet(shown, `resume ${shown.status.id}`)}` : "";
+        return earlier ? "" : `Begin another run with: \`${signet(shown, "start JOB")}\``;
+    if (!/^\d+$/.test(status.id))
+        return "";
+    return earlier && openRun !== "" ? `It can be continued when run ${openRun} is over` : `Continue it with: \`${signet(shown, `resume ${status.id}`)}\``;
 }
 function showWaiting(shown) {
     const { status, newest: rounds, good, earlier } = shown;
@@ -206,11 +212,13 @@ function show() {
         return;
     }
     showFrame(run, view);
+    byId("no-runs").hidden = !(view === "runs" ? run.runs === 0 : view === "run" && run.status.state === "idle");
     const [{ status }, name] = [run, asked("board")];
     if (name !== null) {
         const known = fleetBoard?.name === name && knowsModels(run) ? fleetBoard : undefined;
         showTitle(name, known && [known.states[0].mood, known.states[0].text]);
         showBoardModels(run, known);
+        byId("no-board").hidden = fleetBoard !== undefined;
         showBoard(status.job === "" ? "" : runName(run), standings(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
     }
     else if (view === "run") {
@@ -251,8 +259,8 @@ async function refreshBoard(name, { boards }) {
     [fleetBoard] = (await askFleet({ name })).boards;
     board = fleetBoard === undefined || boards.name.includes(name) ? await askBoard(name) : null;
 }
-async function refreshFleetState(shown) {
-    const [state, unanswered] = await Promise.all([refreshFleet(shown), shown.status.serving ? refreshAlarmLink() : 0]);
+async function refreshFleetState(shown, unanswered) {
+    const state = await refreshFleet(shown);
     return state[0] === "good" && unanswered > 0 ? ["wait", count(unanswered, "unanswered alarm")] : state;
 }
 async function refresh() {
@@ -266,12 +274,13 @@ async function refresh() {
         stands = now.status.round === run?.status.round;
         [run, runId] = [now, id];
         checkProgress(now);
+        const unanswered = now.status.serving ? await refreshAlarmLink() : 0;
         if (name !== null)
             await refreshBoard(name, now);
         else if (viewOf(now) === "fleet")
-            fleetState = await refreshFleetState(now);
+            fleetState = await refreshFleetState(now, unanswered);
         else if (viewOf(now) === "alarms")
-            [alarmState] = await Promise.all([refreshAlarms(now, asked("alarms")), refreshAlarmLink()]);
+            alarmState = await refreshAlarms(now, asked("alarms"));
         else if (viewOf(now) === "runs")
             await refreshRuns(now);
         else if (!now.earlier && !knowsModels(now))
@@ -294,6 +303,7 @@ for (const chart of [charts.accuracy, charts.falseAlarms, charts.mistakes, chart
 for (const chart of [charts.rate, charts.agreement, charts.voters])
     byId("vote-charts").append(chart.element);
 newest.addEventListener("change", show);
+serveCopyButtons();
 for (const view of [byId("fleet-view"), byId("alarms-view"), byId("runs-view")])
     for (const event of ["input", "click"])
         view.addEventListener(event, () => void refresh());

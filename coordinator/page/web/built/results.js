@@ -8,7 +8,13 @@ function isOfOwnModels(q) {
 export function sharedMark(q) {
     return q.adapted_boards > 0 ? " (shared model)" : "";
 }
-function headline({ quality: q }) {
+function downloadsEarlierModel({ status, download }) {
+    return download !== "" && download === status.best_model && !status.quality.is_earlier && (status.best_accuracy ?? status.best_loss) !== null;
+}
+function headline(run) {
+    const q = run.status.quality;
+    if (downloadsEarlierModel(run))
+        return `Its best model: ${result(scoreOf(run.status, "best_"), q.targets, wrongOf(q))}`;
     if (falseAlarmCount(q) !== "")
         return `False alarms: ${falseAlarmCount(q)} normal samples${recallText(q)}`;
     if (q.evaluated_boards > 0 && q.classes === 1 && !q.is_of_faults)
@@ -40,6 +46,8 @@ function showQuality(run, boards) {
         if (score.accuracy !== null || score.loss !== null)
             facts.push([name, result(score, q.targets, wrongOf(q)) + (about === "" ? "" : ` (${about})`)]);
     };
+    if (downloadsEarlierModel(run))
+        add("Last evaluation", q, "the other figures belong to it");
     if (isOfOwnModels(q))
         add("Shared model", q, `before ${count(q.adapted_boards, "board")} adapted it`);
     else
@@ -60,10 +68,10 @@ function showQuality(run, boards) {
         facts.push(["Evaluated", `after ${count(q.evaluated_round, "round")}`]);
     const file = resultModel(run.status);
     if (evaluated && file !== "")
-        facts.push(["Result of", fileName(file)]);
+        facts.push([downloadsEarlierModel(run) ? "Last model" : "Result of", fileName(file)]);
     if (evaluated && q.is_of_network)
         facts.push(["Network alone", "predictions are also blended with the trivial answer"]);
-    const word = headline(run.status);
+    const word = headline(run);
     const weak = boards.filter(({ isWeak }) => isWeak);
     const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.`];
     if (evaluated && run.status.standing === "withheld")
@@ -90,9 +98,11 @@ function showPrivacy({ privacy_epsilon: limit, privacy_delta: delta, privacy_spe
     setText(byId("privacy"), `Private training: epsilon ${(spent ?? 0).toFixed(2)} of ${String(limit)} spent, delta ${(delta ?? 0).toExponential()}. Boards send no losses and no sample counts.`);
 }
 function useOfModel(run) {
-    const { id, serving } = run.status;
+    const { id, job, serving, retired_jobs: retired, privacy_epsilon: epsilon } = run.status;
+    if (retired.includes(job))
+        return ["Its job is retired, and the boards keep the models that they have."];
     if (run.good && !run.earlier)
-        return ["It was offered to the boards. The fleet's view shows which of them use it."];
+        return [`It was offered to the boards. ${epsilon === null ? "The fleet's view shows which of them use it." : "Boards do not report which model of a private job they use."}`];
     if (run.users > 0)
         return [`It is in use on ${count(run.users, "board")}.`];
     if (run.status.standing === "declined")
@@ -102,7 +112,7 @@ function useOfModel(run) {
     return serving && /^\d+$/.test(id) ? ["To go back to it: ", command(signet(run, `deploy ${id} --force`))] : [];
 }
 function modelHint({ model_use: use }) {
-    const predict = (options = "") => ["Use it with ", make("code", "", `signet predict MODEL DATA${options}`)];
+    const predict = (options = "") => ["Use it with ", command(`signet predict MODEL DATA${options}`)];
     switch (use) {
         case "direct": return [...predict(), "."];
         case "needs_levels": return [...predict(" --normal LOG"), ", where LOG has rows of the healthy machine. Each board's own file has its levels already."];

@@ -26,6 +26,9 @@ export function runState({ state, outcome, standing }) {
 export function signet({ as_service: needsRoot }, words) {
     return `${needsRoot ? "sudo " : ""}signet ${words}`;
 }
+export function typed(run, words) {
+    return words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words;
+}
 export function date(seconds) {
     return seconds === 0 ? "" : new Date(1000 * seconds).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
 }

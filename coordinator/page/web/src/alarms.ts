@@ -1,7 +1,7 @@
-// The alarms of the last week: a time line for each board, and the commands that answer them.
+// The unanswered alarms, and those of the last week: a time line for each board, and the commands that answer them.
 import { askAlarms, type Alarm, type Alarms, type BoardAlarms, type Mood, type Run } from "./data.js";
-import { byId, command, join, link, make, prose, setText, shape, update } from "./dom.js";
-import { capital, count, signet } from "./words.js";
+import { alarmsAddress, byId, command, join, keyed, link, make, prose, setText, shape, update } from "./dom.js";
+import { capital, count, signet, typed } from "./words.js";
 
 const find = byId("alarms-find") as HTMLInputElement;
 const more = byId("more-boards");
@@ -39,20 +39,25 @@ function kindOf({ class: fault, columns, summary }: Alarm): string {
   return fault !== "" ? fault : columns.length === 0 ? "anomaly" : `anomaly in ${columns.join(" + ")}`;
 }
 
-function commandLines(run: Run, { class: fault, confirm, dismiss }: Alarm): HTMLElement[] {
-  if (confirm === "") return [];
-  const line = (text: string, words: string) => join("p", "", make("span", "note", text), command(signet(run, words.slice("signet ".length))));
-  return [line(fault === "" ? "If it was a fault, put its name in place of “fault”:" : "To confirm it:", confirm), line("To dismiss it:", dismiss)];
+function commandLine(run: Run, text: string, words: string): HTMLElement {
+  return join("p", "", make("span", "note", text), command(typed(run, words)));
+}
+
+function commandLines(run: Run, { class: fault, confirm, confirms_as: confirmsAs, dismiss, leave_out: leaveOut }: Alarm): HTMLElement[] {
+  const confirming = fault !== "" ? "To confirm it:" : confirmsAs === "fault" ? "If it was a fault, put its name in place of “fault”:" : `To confirm it as ${confirmsAs}:`;
+  const first: [string, string] = confirm === "" ? ["To answer it without a judgement:", leaveOut] : [confirming, confirm];
+  return [first, ["To dismiss it:", dismiss] as const].filter(([, words]) => words !== "").map(([text, words]) => commandLine(run, text, words));
 }
 
 function alarmItem(run: Run, alarm: Alarm, hasCommands: boolean): HTMLElement {
   const [day] = alarm.from.split(" ");
   const end = alarm.to.replace(`${day ?? ""} `, "");
   const facts = [`${alarm.from} to ${end}${alarm.open ? ", going on" : ""}`, count(alarm.rows, "row"), alarm.group === "" ? "" : `group ${alarm.group}`, `job ${alarm.job}`];
-  return join("li", "",
+  return keyed([alarm.job, alarm.group, alarm.from, alarm.class].join("/"), join("li", "",
     join("div", "row", make("bdi", "name", kindOf(alarm)), make("bdi", alarm.answered ? "good" : "bad", alarm.state)),
     make("p", "note", facts.filter((fact) => fact !== "").join(" · ")),
-    ...(hasCommands ? commandLines(run, alarm) : []));
+    ...(alarm.refusal === "" ? [] : [join("p", "wait", ...prose(`The board has refused the last mark: ${alarm.refusal}.`))]),
+    ...(hasCommands ? commandLines(run, alarm) : [])));
 }
 
 function stateOf({ total, unanswered }: Alarms | BoardAlarms): [Mood, string] {
@@ -63,13 +68,26 @@ function stateOf({ total, unanswered }: Alarms | BoardAlarms): [Mood, string] {
 /** Among several boards, only the newest unanswered alarm of each has its commands. */
 function boardCard(run: Run, board: BoardAlarms, isAlone: boolean): HTMLElement {
   const [mood, state] = stateOf(board);
-  const address = `#alarms/${encodeURIComponent(board.name)}`;
-  const card = join("section", "job", join("div", "row", join("h2", "", isAlone ? board.name : link(address, board.name)), make("p", `state ${mood}`, state)));
+  const address = alarmsAddress(board.name);
+  const card = keyed(board.name, join("section", "job", join("div", "row", join("h2", "", isAlone ? board.name : link(address, board.name)), make("p", `state ${mood}`, state))));
   if (board.total === 0) return card;
-  const newest = board.alarms.find(({ confirm }) => confirm !== "");
-  card.append(timeLine(board), join("ul", "alarm-list", ...board.alarms.map((alarm) => alarmItem(run, alarm, isAlone || alarm === newest))));
-  if (!isAlone && (board.total > board.alarms.length || board.unanswered > 1)) card.append(link(address, `All ${count(board.total, "alarm")} with their commands`, "all"));
+  const newest = board.alarms.find(({ answered }) => !answered);
+  card.append(timeLine(board), keyed("list", join("ul", "alarm-list", ...board.alarms.map((alarm) => alarmItem(run, alarm, isAlone || alarm === newest)))));
+  if (board.older > 0) card.append(make("p", "note", `${count(board.older, "unanswered alarm")} came before the time line.`));
+  if (isAlone) card.append(...board.leave_out.map((words) => keyed(words, join("div", "for-all", commandLine(run, "To answer all without judging them, and leave those days out of the training:", words)))));
+  else if (board.total > board.alarms.length || board.unanswered > 1) card.append(link(address, `All ${count(board.total, "alarm")} with their commands`, "all"));
   return card;
+}
+
+/** What to do if there is nothing to list, and the state of such a view. */
+function emptyView(run: Run, { known, found, lacks_job: lacksJob, matching }: Alarms): [string, (string | HTMLElement)[]] | null {
+  if (known === 0) return ["No boards yet", ["No board has joined yet. Begin with the ", link("#fleet", "first steps"), "."]];
+  if (found === 0) return ["No such board", ["No board has such a name. ", link("#fleet", "Fleet"), " lists all boards."]];
+  if (matching > 0 || !lacksJob) return null;
+  return ["Nothing is watched", [
+    "Alarms come from an anomaly job or a job for faults. Put a sample of each board's log into the folder “logs”, and write such a job with ",
+    command("signet init logs --boards --anomalies > job.toml"), ". Then train it with ", command(signet(run, "start job.toml")),
+  ]];
 }
 
 function silenceLines({ silences }: Alarms): HTMLElement[] {
@@ -77,7 +95,7 @@ function silenceLines({ silences }: Alarms): HTMLElement[] {
     const names = boards.join(", ") + (all > boards.length ? ` and ${(all - boards.length).toLocaleString("en")} more` : "");
     return join("p", "", make("b", "", `${names}: `), ...prose(capital(reason)));
   });
-  return lines.length === 0 ? [] : [make("h2", "wait", "These boards do not report their alarms"), ...lines];
+  return lines.length === 0 ? [] : [make("h2", "wait", "Alarms of these boards may be missing"), ...lines];
 }
 
 /** Draws the view of one board, or with null that of the fleet, and returns its state. Throws NoAnswer. */
@@ -85,12 +103,13 @@ export async function refreshAlarms(run: Run, name: string | null): Promise<[Moo
   const refresh = ++refreshes;
   const alarms = await askAlarms(name === null ? { find: find.value.trim(), count: String(listed) } : { name });
   const subject = name === null ? alarms : (alarms.boards[0] ?? { ...alarms, total: 0 });
-  const state: [Mood, string] = subject.total === 0 && alarms.silences.length > 0 ? ["off", "None reported"] : stateOf(subject);
+  const empty = emptyView(run, alarms);
+  const state: [Mood, string] = empty !== null ? ["off", empty[0]] : subject.total === 0 && alarms.silences.length > 0 ? ["off", "None reported"] : stateOf(subject);
   if (refresh !== refreshes) return state;
   find.hidden = name !== null || (alarms.matching <= listedAtFirst && find.value === "");
   more.hidden = alarms.boards.length >= Math.min(alarms.matching, listedAtMost);
   setText(more, `Show more of the ${count(alarms.matching, "board")}`);
-  byId("no-boards").hidden = alarms.matching > 0 || alarms.silences.length > 0;
+  update(byId("no-alarms"), empty === null ? [] : [join("p", "", ...empty[1])]);
   byId("silences").hidden = alarms.silences.length === 0;
   update(byId("silences"), silenceLines(alarms));
   update(byId("alarm-boards"), alarms.boards.map((board) => boardCard(run, board, name !== null)));

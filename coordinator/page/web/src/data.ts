@@ -176,8 +176,10 @@ export interface Run {
   model_use: "direct" | "needs_levels" | "only_on_boards" | "external";
   /** It is not the coordinator's current run. */
   earlier: boolean;
-  /** The number of boards that use the model of an earlier run. */
+  /** The number of boards that use its model. */
   users: number;
+  /** The coordinator's current run, unless that is over. */
+  open_run: string;
   as_service: boolean;
   learning: { state: string; text: string };
   seconds_left: number | null;
@@ -263,10 +265,10 @@ export interface Comparison {
   differing_keys: { key: string; values: (string | null)[] }[];
 }
 
-/** What a board's model finds in the later rows of its log. Days count back from the log's newest row. */
-export interface AlarmReport {
-  left_out_percent: number;
-  classes: { name: string; days: number; newest_age_days: number }[];
+/** See coordinator/control/model_alarms.hpp. */
+export interface ModelAlarms {
+  left_out_percent: number | null;
+  classes: { name: string; count: number }[];
   unanswered_in_1000: number | null;
 }
 
@@ -281,7 +283,7 @@ export interface FleetModel extends Score {
   live_error: number | null;
   live_trivial_error: number | null;
   live_forecasts: number;
-  alarms: AlarmReport | null;
+  alarms: ModelAlarms | null;
   alarms_unknown: boolean;
   is_of_faults: boolean;
   problems: string[];
@@ -292,6 +294,8 @@ export interface FleetBoard {
   software: string;
   connected: boolean;
   heard: number | null;
+  epsilon_max: number | null;
+  epsilon_left: number | null;
   failure: string;
   /** Those whose models it still has. */
   retired_jobs: string[];
@@ -330,8 +334,11 @@ export interface Alarm {
   summary: boolean;
   answered: boolean;
   state: string;
+  refusal: string;
   confirm: string;
+  confirms_as: string;
   dismiss: string;
+  leave_out: string;
 }
 
 export interface BoardAlarms {
@@ -340,6 +347,8 @@ export interface BoardAlarms {
   unanswered: number;
   first_day: string;
   hours: string;
+  older: number;
+  leave_out: string[];
   alarms: Alarm[];
 }
 
@@ -347,6 +356,9 @@ export interface BoardAlarms {
 export interface Alarms {
   total: number;
   unanswered: number;
+  known: number;
+  found: number;
+  lacks_job: boolean;
   matching: number;
   boards: BoardAlarms[];
   silences: { reason: string; count: number; boards: string[] }[];

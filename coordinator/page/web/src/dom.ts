@@ -46,8 +46,13 @@ export function downloadLink(id: string, text = "download", className = ""): HTM
   return Object.assign(link(`data/model?id=${encodeURIComponent(id)}`, text, className), { download: "" });
 }
 
+export function alarmsAddress(name: string): string {
+  return `#alarms/${encodeURIComponent(name)}`;
+}
+
+/** A command with its button; see copy.ts. */
 export function command(words: string): HTMLElement {
-  return make("code", "command", words);
+  return join("span", "typed", make("code", "command", words), Object.assign(make("button", "copy"), { type: "button", ariaLabel: "Copy the command" }));
 }
 
 /** A text of the coordinator, with its `commands` as such. A 'quoted name' is the user's text, and may have any character. */
@@ -67,16 +72,37 @@ export function setWord(element: Element, mood: string, text: string): void {
   if (mood !== "") element.classList.add(mood);
 }
 
+/** Lets update() find the element again, and change only its children. It must hold no text of its own. */
+export function keyed(key: string, element: HTMLElement): HTMLElement {
+  element.dataset["key"] = key;
+  return element;
+}
+
+function keyOf(element: Element): string | null {
+  return element.getAttribute("data-key");
+}
+
+function replace(old: Element, element: Element): void {
+  const focusable = "a, input, button";
+  const focused = [...old.querySelectorAll(focusable)].findIndex((one) => one === document.activeElement);
+  old.replaceWith(element);
+  if (focused >= 0) element.querySelectorAll<HTMLElement>(focusable)[focused]?.focus({ preventScroll: true });
+}
+
 /** Replaces children only where they changed, so that a selection and the keyboard's place stay. */
-export function update(parent: Element, made: HTMLElement[]): void {
+export function update(parent: Element, made: Element[]): void {
+  const wanted = new Set(made.map(keyOf));
+  for (const old of [...parent.children]) if (keyOf(old) !== null && !wanted.has(keyOf(old))) old.remove();
+  const kept = new Map([...parent.children].map((old) => [keyOf(old), old]));
+  kept.delete(null);
   made.forEach((element, i) => {
-    const old = parent.children[i];
-    if (old === undefined) parent.append(element);
-    else if (!old.isEqualNode(element)) {
-      const focused = [...old.querySelectorAll("a, input")].findIndex((one) => one === document.activeElement);
-      old.replaceWith(element);
-      if (focused >= 0) element.querySelectorAll<HTMLElement>("a, input")[focused]?.focus({ preventScroll: true });
-    }
+    const [old = null, same] = [parent.children[i], kept.get(keyOf(element))];
+    kept.delete(keyOf(element));
+    if (same !== undefined) {
+      if (same !== old) parent.insertBefore(same, old);
+      update(same, [...element.children]);
+    } else if (old === null || keyOf(old) !== null || keyOf(element) !== null) parent.insertBefore(element, old);
+    else if (!old.isEqualNode(element)) replace(old, element);
   });
   while (parent.children.length > made.length) parent.lastElementChild?.remove();
 }

@@ -1,5 +1,5 @@
 // The view of the fleet: a card for each job. The coordinator ranks the boards, and only sends those that are listed.
-import { askFleet, type Fleet, type JobHealth, type Mood, type Run, type RunResult, type Status } from "./data.js";
+import { askFleet, type Fleet, type JobHealth, type Mood, type Run, type Status } from "./data.js";
 import { byId, make, setText, update } from "./dom.js";
 import { JobCard, listedAtFirst } from "./job.js";
 import { allRuns } from "./runs.js";
@@ -13,8 +13,8 @@ function needAttention(some: number, all: number, thing: string): [Mood, string]
   return ["wait", `${some.toLocaleString("en")}${some === all ? "" : ` of ${all.toLocaleString("en")}`} ${thing}${all === 1 ? "" : "s"} need${some === 1 ? "s" : ""} attention`];
 }
 
-/** The answer to "is my fleet well?" The coordinator hears of a machine's fault only with the next run. */
-function stateOf({ jobs, problem, unknown_boards: unknown }: Status, { total, problems, reconnecting }: Fleet, runs: RunResult[]): [Mood, string] {
+/** The answer to "is my fleet well?" */
+function stateOf({ jobs, problem, unknown_boards: unknown }: Status, { total, problems, reconnecting }: Fleet): [Mood, string] {
   const sick = jobs.filter(({ healthy }) => !healthy).length;
   const troubled = problems.reduce((sum, { boards }) => sum + boards, 0);
   if (sick > 0) return needAttention(sick, jobs.length, "job");
@@ -22,8 +22,7 @@ function stateOf({ jobs, problem, unknown_boards: unknown }: Status, { total, pr
   if (problem !== "" || unknown.length > 0) return ["wait", "Needs attention"];
   if (reconnecting) return ["off", "Boards are reconnecting"];
   if (total === 0) return ["off", "No boards yet"];
-  const watchesMachines = runs.some((run) => run.is_of_faults && jobs.some(({ name }) => name === run.job));
-  return ["good", watchesMachines ? "No problems with the training" : "No problems"];
+  return ["good", "No problems"];
 }
 
 function cardOf(job: string): JobCard {
@@ -48,7 +47,7 @@ export async function refreshFleet(run: Run): Promise<[Mood, string]> {
   const ask = async (card: JobCard) => [card, await askFleet({ job: card.name, find: find.value.trim(), count: String(card.listed) })] as const;
   const [[rest, fleet], runs] = await Promise.all([ask(cardOf("")), allRuns(run)]);
   const shown = [...(await Promise.all(jobNames(status, fleet).map(cardOf).map(ask))), [rest, fleet] as const];
-  if (refresh !== refreshes) return stateOf(status, fleet, runs);
+  if (refresh !== refreshes) return stateOf(status, fleet);
   const isMissed = find.value !== "" && shown.every(([, { matching }]) => matching === 0);
   setText(byId("connected"), isMissed ? "No board has such a name." : fleet.total === 0 ? "" : `${fleet.connected.toLocaleString("en")} of ${count(fleet.total, "board")} connected`);
   find.hidden = fleet.total <= listedAtFirst && find.value === "";
@@ -60,5 +59,5 @@ export async function refreshFleet(run: Run): Promise<[Mood, string]> {
   // Runs without a number were not started by `serve`. A resumed run may have ended after one with a higher number.
   const nights = runs.filter(({ id }) => /^\d+$/.test(id)).sort((a, b) => a.time - b.time);
   for (const [card, boards] of shown) card.show(run, nights.filter(({ job }) => job === card.name), boards);
-  return stateOf(status, fleet, runs);
+  return stateOf(status, fleet);
 }

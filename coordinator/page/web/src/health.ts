@@ -1,15 +1,15 @@
 // Problems and their remedies, in the words of the coordinator.
 import { isOver, type JobHealth, type Problem, type Run } from "./data.js";
 import { byId, command, join, make, prose, update } from "./dom.js";
-import { capital, signet } from "./words.js";
+import { capital, typed } from "./words.js";
 
 /** Each remedy stands once. */
 export function remedyLines(run: Run, problems: Problem[]): HTMLElement[] {
-  const typed = (words: string) => command(words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words);
+  const shown = (words: string) => command(typed(run, words));
   const remedies = new Map(problems.filter(({ remedy }) => remedy !== "").map((one) => [one.remedy + one.command, one]));
   // A board's own reason may name a command too.
   return [...remedies.values()].map(({ remedy, command: words }) =>
-    join("p", "", ...prose(remedy, typed), ...(words === "" ? [] : [": ", typed(words)])));
+    join("p", "", ...prose(remedy, shown), ...(words === "" ? [] : [": ", shown(words)])));
 }
 
 /** The health of the run's job, unless a later run has ended since. */

@@ -1,7 +1,7 @@
 // The card of one job: its health, its result night by night, and its boards.
 import { Chart } from "./chart.js";
 import { isOver, scoreInUse, scoreOf, type Fleet, type Run, type RunResult } from "./data.js";
-import { boardAddress, byId, child, join, link, make, prose, runLink, setText, setWord, showFacts, update } from "./dom.js";
+import { alarmsAddress, byId, child, join, link, make, prose, runLink, setText, setWord, showFacts, update } from "./dom.js";
 import { remedyLines } from "./health.js";
 import { modelTable, reasons, runOf } from "./models.js";
 import { capital, count, falseAlarmCount, figure, findings, measured, number, percent, progress, rate, recallText, runState, wrongOf, type Measured } from "./words.js";
@@ -84,7 +84,7 @@ export class JobCard {
 
   /** The card named "" has the boards that belong to no job yet. */
   constructor(readonly name: string) {
-    this.part("button").addEventListener("click", () => {
+    this.part(".more").addEventListener("click", () => {
       this.listed = this.hasAll ? listedAtFirst : this.listed + listedPerClick;
     });
   }
@@ -97,10 +97,9 @@ export class JobCard {
     this.element.hidden = this.name === "" && fleet.matching === 0;
     this.element.classList.toggle("sick", isSick);
     setWord(this.part(".state"), isSick ? "wait" : "good", isSick ? "! needs attention" : (health?.good_run ?? "") === "" || fleet.reconnecting ? "" : "✓ training is healthy");
-    update(this.part(".alarms"), fleet.alarms.map(({ board, classes }) => join("p", "wait", "Alarms on ", link(boardAddress(board), board), `: ${classes.join(", ")}`)));
+    update(this.part(".alarms"), fleet.alarms.map(({ board, classes }) => join("p", "wait", "Alarms on ", link(alarmsAddress(board), board), `: ${classes.join(", ")}`)));
     const lines = health === undefined ? [] : [make("p", isSick ? "" : "note", capital(health.text))];
     lines.push(...remedyLines(run, [...(health?.problems ?? []), ...(run.status.job === this.name ? run.problems : [])]));
-    if (!isSick && runs.some((one) => one.is_of_faults)) lines.push(make("p", "note", "This is the state of the training, not of the machines. For alerts within minutes, run the prediction service on the boards."));
     update(this.part(".health"), this.name === "" ? [] : [...lines, ...openRunLines(run, this.name, runs.at(-1), isSick)]);
     const last = runs.filter(({ state }) => state === "done").at(-1);
     this.showResult(last, nights, isSick, fleet);
@@ -115,7 +114,7 @@ export class JobCard {
   private showResult(last: RunResult | undefined, nights: Night[], isSick: boolean, { alarms, last_week: lastWeek }: Fleet): void {
     const night = nights.find(({ run }) => run === last);
     const facts = [...(night === undefined || nights.length > 1 ? [] : figuresOf(night)), ...(last === undefined ? [] : findings(last))];
-    this.part(".nights").hidden = nights.length === 0 && facts.length === 0 && lastWeek === "";
+    this.part(".nights").hidden = last === undefined && lastWeek === "";
     this.part(".last-week").hidden = lastWeek === "";
     setText(this.part(".last-week"), lastWeek === "" ? "" : `${capital(lastWeek)}.`);
     update(this.part(".verdict"), last === undefined ? [] : [verdictLine(last, night, isSick, alarms.length > 0)]);
@@ -147,8 +146,8 @@ export class JobCard {
   private showBoards({ boards, matching, in_use: inUse }: Fleet, last: RunResult | undefined): void {
     update(this.part(".table"), boards.length === 0 ? [] : [modelTable(boards, this.name)]);
     this.hasAll = matching <= this.listed;
-    this.part("button").hidden = matching <= listedAtFirst;
-    setText(this.part("button"), this.hasAll ? "Show fewer" : `Show more (${(matching - this.listed).toLocaleString("en")} left)`);
+    this.part(".more").hidden = matching <= listedAtFirst;
+    setText(this.part(".more"), this.hasAll ? "Show fewer" : `Show more (${(matching - this.listed).toLocaleString("en")} left)`);
     // A short table says this by itself.
     const models = matching <= listedAtFirst ? [] : inUse.filter(({ job }) => job === this.name);
     update(this.part(".in-use"), models.map((model, i) => join("span", "", i === 0 ? "In use: " : ", ", runOf(model), ` on ${count(model.boards, "board")}`)));

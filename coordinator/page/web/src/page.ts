@@ -4,6 +4,7 @@ import { refreshAlarmLink, refreshAlarms } from "./alarms.js";
 import { showBoard, showBoards, summary } from "./boards.js";
 import { Chart } from "./chart.js";
 import { checkProgress, noteAnswer, noteReturn, noteTrouble, outdatedState } from "./contact.js";
+import { serveCopyButtons } from "./copy.js";
 import { NoAnswer, askBoard, askFleet, askRun, isOver, trafficOf, type Board, type FleetBoard, type Mood, type Run } from "./data.js";
 import { byId, setText, setWord, showAnswer } from "./dom.js";
 import { refreshFleet } from "./fleet.js";
@@ -55,9 +56,13 @@ function showLearning({ learning, status }: Run): void {
 }
 
 function nextStep(shown: Run, state: string): string {
-  if (!shown.status.serving || !isOver(shown.status)) return "";
-  if (!["stopped", "interrupted"].includes(state)) return shown.earlier ? "" : `Begin another run with: ${signet(shown, "start JOB")}`;
-  return /^\d+$/.test(shown.status.id) ? `Continue it with: ${signet(shown, `resume ${shown.status.id}`)}` : "";
+  const { status, earlier, open_run: openRun } = shown;
+  const problems = status.jobs.find(({ name }) => name === status.job)?.problems ?? [];
+  const canTrain = !problems.some(({ problem, needs_action: needsAction }) => problem === "spent_budget" && needsAction);
+  if (!status.serving || !isOver(status) || !canTrain) return "";
+  if (!["stopped", "interrupted"].includes(state)) return earlier ? "" : `Begin another run with: \`${signet(shown, "start JOB")}\``;
+  if (!/^\d+$/.test(status.id)) return "";
+  return earlier && openRun !== "" ? `It can be continued when run ${openRun} is over` : `Continue it with: \`${signet(shown, `resume ${status.id}`)}\``;
 }
 
 function showWaiting(shown: Run): void {
@@ -223,11 +228,13 @@ function show(): void {
     return;
   }
   showFrame(run, view);
+  byId("no-runs").hidden = !(view === "runs" ? run.runs === 0 : view === "run" && run.status.state === "idle");
   const [{ status }, name] = [run, asked("board")];
   if (name !== null) {
     const known = fleetBoard?.name === name && knowsModels(run) ? fleetBoard : undefined;
     showTitle(name, known && [known.states[0].mood, known.states[0].text]);
     showBoardModels(run, known);
+    byId("no-board").hidden = fleetBoard !== undefined;
     showBoard(status.job === "" ? "" : runName(run), standings(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
   } else if (view === "run") {
     const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : undefined;
@@ -264,9 +271,9 @@ async function refreshBoard(name: string, { boards }: Run): Promise<void> {
   board = fleetBoard === undefined || boards.name.includes(name) ? await askBoard(name) : null;
 }
 
-/** A fleet whose training is well may still have alarms that wait for an answer. */
-async function refreshFleetState(shown: Run): Promise<[Mood, string]> {
-  const [state, unanswered] = await Promise.all([refreshFleet(shown), shown.status.serving ? refreshAlarmLink() : 0]);
+/** A retired job or a forgotten board may still have alarms that wait for an answer. */
+async function refreshFleetState(shown: Run, unanswered: number): Promise<[Mood, string]> {
+  const state = await refreshFleet(shown);
   return state[0] === "good" && unanswered > 0 ? ["wait", count(unanswered, "unanswered alarm")] : state;
 }
 
@@ -281,9 +288,10 @@ async function refresh(): Promise<void> {
     stands = now.status.round === run?.status.round;
     [run, runId] = [now, id];
     checkProgress(now);
+    const unanswered = now.status.serving ? await refreshAlarmLink() : 0;
     if (name !== null) await refreshBoard(name, now);
-    else if (viewOf(now) === "fleet") fleetState = await refreshFleetState(now);
-    else if (viewOf(now) === "alarms") [alarmState] = await Promise.all([refreshAlarms(now, asked("alarms")), refreshAlarmLink()]);
+    else if (viewOf(now) === "fleet") fleetState = await refreshFleetState(now, unanswered);
+    else if (viewOf(now) === "alarms") alarmState = await refreshAlarms(now, asked("alarms"));
     else if (viewOf(now) === "runs") await refreshRuns(now);
     // The coordinator is about to end, and the link to the fleet must still lead somewhere.
     else if (!now.earlier && !knowsModels(now)) await refreshFleet(now);
@@ -301,6 +309,7 @@ async function refresh(): Promise<void> {
 for (const chart of [charts.accuracy, charts.falseAlarms, charts.mistakes, charts.testLoss, charts.testError, charts.loss]) byId("charts").append(chart.element);
 for (const chart of [charts.rate, charts.agreement, charts.voters]) byId("vote-charts").append(chart.element);
 newest.addEventListener("change", show);
+serveCopyButtons();
 // A search, a selection of runs or a longer list needs other data.
 for (const view of [byId("fleet-view"), byId("alarms-view"), byId("runs-view")]) for (const event of ["input", "click"]) view.addEventListener(event, () => void refresh());
 window.addEventListener("hashchange", () => {

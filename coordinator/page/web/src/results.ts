@@ -16,7 +16,14 @@ export function sharedMark(q: Quality): string {
   return q.adapted_boards > 0 ? " (shared model)" : "";
 }
 
-function headline({ quality: q }: Status): string {
+/** True if the download is the model of an earlier round than that of the run's figures, as after a stop. */
+function downloadsEarlierModel({ status, download }: Run): boolean {
+  return download !== "" && download === status.best_model && !status.quality.is_earlier && (status.best_accuracy ?? status.best_loss) !== null;
+}
+
+function headline(run: Run): string {
+  const q = run.status.quality;
+  if (downloadsEarlierModel(run)) return `Its best model: ${result(scoreOf(run.status, "best_"), q.targets, wrongOf(q))}`;
   if (falseAlarmCount(q) !== "") return `False alarms: ${falseAlarmCount(q)} normal samples${recallText(q)}`;
   if (q.evaluated_boards > 0 && q.classes === 1 && !q.is_of_faults) return "Untested: all held-out samples have one class";
   const source = q.evaluated_boards > 0 ? "held-out samples" : "the test data";
@@ -48,6 +55,7 @@ function showQuality(run: Run, boards: Standing[]): void {
   const add = (name: string, score: Score, about = "") => {
     if (score.accuracy !== null || score.loss !== null) facts.push([name, result(score, q.targets, wrongOf(q)) + (about === "" ? "" : ` (${about})`)]);
   };
+  if (downloadsEarlierModel(run)) add("Last evaluation", q, "the other figures belong to it");
   if (isOfOwnModels(q)) add("Shared model", q, `before ${count(q.adapted_boards, "board")} adapted it`);
   else add("Boards' own models", scoreOf(q, "adapted_"), `adapted on ${count(q.adapted_boards, "board")}`);
   if (!q.is_of_faults) add("Trivial answer", scoreOf(q, "trivial_"), q.trivial);
@@ -61,9 +69,9 @@ function showQuality(run: Run, boards: Standing[]): void {
   const evaluated = q.accuracy !== null || q.loss !== null;
   if (evaluated) facts.push(["Evaluated", `after ${count(q.evaluated_round, "round")}`]);
   const file = resultModel(run.status);
-  if (evaluated && file !== "") facts.push(["Result of", fileName(file)]);
+  if (evaluated && file !== "") facts.push([downloadsEarlierModel(run) ? "Last model" : "Result of", fileName(file)]);
   if (evaluated && q.is_of_network) facts.push(["Network alone", "predictions are also blended with the trivial answer"]);
-  const word = headline(run.status);
+  const word = headline(run);
   const weak = boards.filter(({ isWeak }) => isWeak);
   const worse = weak.length === 0 ? [] : [`It is much worse on ${weak.length === 1 ? (weak[0]?.name ?? "") : count(weak.length, "board")} than on the others.`];
   // The reason for a missing offer stands above the figures. Otherwise, warnings are only notes.
@@ -85,8 +93,9 @@ function showPrivacy({ privacy_epsilon: limit, privacy_delta: delta, privacy_spe
 }
 
 function useOfModel(run: Run): (string | HTMLElement)[] {
-  const { id, serving } = run.status;
-  if (run.good && !run.earlier) return ["It was offered to the boards. The fleet's view shows which of them use it."];
+  const { id, job, serving, retired_jobs: retired, privacy_epsilon: epsilon } = run.status;
+  if (retired.includes(job)) return ["Its job is retired, and the boards keep the models that they have."];
+  if (run.good && !run.earlier) return [`It was offered to the boards. ${epsilon === null ? "The fleet's view shows which of them use it." : "Boards do not report which model of a private job they use."}`];
   if (run.users > 0) return [`It is in use on ${count(run.users, "board")}.`];
   if (run.status.standing === "declined") return ["The boards have declined it."];
   if (!run.good) return ["It was not offered to the boards automatically."];
@@ -94,7 +103,7 @@ function useOfModel(run: Run): (string | HTMLElement)[] {
 }
 
 function modelHint({ model_use: use }: Run): (string | HTMLElement)[] {
-  const predict = (options = "") => ["Use it with ", make("code", "", `signet predict MODEL DATA${options}`)];
+  const predict = (options = "") => ["Use it with ", command(`signet predict MODEL DATA${options}`)];
   switch (use) {
     case "direct": return [...predict(), "."];
     case "needs_levels": return [...predict(" --normal LOG"), ", where LOG has rows of the healthy machine. Each board's own file has its levels already."];

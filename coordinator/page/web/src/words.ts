@@ -38,6 +38,11 @@ export function signet({ as_service: needsRoot }: Run, words: string): string {
   return `${needsRoot ? "sudo " : ""}signet ${words}`;
 }
 
+/** A command that the coordinator has worded, as the owner has to type it. */
+export function typed(run: Run, words: string): string {
+  return words.startsWith("signet ") ? signet(run, words.slice("signet ".length)) : words;
+}
+
 /** `seconds` since 1970; 0 is not known. */
 export function date(seconds: number): string {
   return seconds === 0 ? "" : new Date(1000 * seconds).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
