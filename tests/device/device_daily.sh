@@ -220,6 +220,25 @@ step_label() {
   end_step
 }
 
+# No service follows the job "heat". The page has no key for the owner of its process, so its data are asked for as that user.
+step_alarm() {
+  local page='setpriv --reuid=signet-coordinator --regid=signet-coordinator --clear-groups curl -fsS http://127.0.0.1:7380/data'
+  begin_step "an alarm arrives with nothing enabled, is notified, and the page's command answers it"
+  install_from_debian curl jq
+  in_home "notify cannot be set" "sed -i '1i notify = [\"tee\", \"-a\", \"notified\"]' /etc/signet/coordinator.toml
+    systemctl restart signet-serve"
+  expect_soon "the board does not come back" 60 inside sh -c 'signet agents | grep -qE "^board +idle"'
+  in_home "the trial message is not delivered" 'sudo signet notify'
+  { room_rows 3040 60 && room_rows 3100 20 | awk -F, -v OFS=, '{ $2 += 10; print }' && room_rows 3120 60; } >>"$device_disk/home/pi/log.csv"
+  expect_soon "the alarm is not notified" 30 inside grep -q "Alarm on 'board': 'heater'" /var/lib/signet-coordinator/notified
+  in_home "the page does not ask for sudo" "$page/run | jq -e .as_service"
+  in_home "the page's commands do not answer the alarms" "$page/alarms?name=board |
+    jq -r '.boards[0].alarms[] | select(.answered | not) | \"sudo \" + .confirm' >commands
+    test -s commands && bash -e commands
+    signet alarms --json | jq -e '.boards[0].unanswered == 0'"
+  end_step
+}
+
 step_daily_purge() {
   begin_step "purge ends the predictions"
   run_guide purge
@@ -242,6 +261,7 @@ test_daily_use() {
   step_night_without_a_board
   step_closed_home
   step_label
+  step_alarm
   step_daily_purge
   step_first_boot
   leave_device poweroff

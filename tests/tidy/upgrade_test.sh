@@ -5,7 +5,7 @@ set -euo pipefail
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 mkdir "$scratch"/{bin,systemd,signet-agent}
-sed "s#/run/systemd/system#$scratch/systemd#; s#/var/lib/#$scratch/#; s#/etc/signet/#$scratch/#g" "$1/agent/postinst" >"$scratch/postinst"
+sed "s#/run/systemd/system#$scratch/systemd#; s#/var/lib/#$scratch/#; s#/etc/signet/#$scratch/#g; s#/etc/systemd/system#$scratch#" "$1/agent/postinst" >"$scratch/postinst"
 : >"$scratch/agent.toml"
 
 # The check of a board without data passes only with the service's runtime folder.
@@ -36,3 +36,14 @@ echo 'SIGNET_MQTT=mqtt://broker:1883' >"$scratch/record.env"
 chmod 644 "$scratch"/*.env
 restarted 0.11.0 >/dev/null
 diff <(printf '%s\n' 640 644) <(stat -c %a "$scratch/predict.room.env" "$scratch/record.env")
+
+# The agent takes over the paths of the prediction services, once.
+mkdir "$scratch/multi-user.target.wants"
+for job in door.2 room yard; do ln -s unit "$scratch/multi-user.target.wants/signet-predict@$job.service"; done
+echo 'OPTIONS="--follow=/srv/all --alarms"' >"$scratch/predict.env"
+echo 'OPTIONS=--alarms --follow /srv/camera' >"$scratch/predict.door.2.env"
+echo 'OPTIONS=--alarms' >>"$scratch/predict.room.env"
+for version in 0.14.0 ''; do restarted "$version" >/dev/null; done
+[[ ! -s $scratch/agent.toml ]]
+for _ in 1 2; do restarted 0.13.0 >/dev/null; done
+diff <(printf '%s\n' '' '[data.watch]' '"door.2" = "/srv/camera"' '"yard" = "/srv/all"') "$scratch/agent.toml"

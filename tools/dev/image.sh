@@ -166,6 +166,26 @@ stop_of() { # SERVICE -> its exit code
 
 logs_say() { in_podman podman logs "$(container "$1")" 2>&1 | grep -E "$2" >/dev/null; } # SERVICE PATTERN
 
+in_coordinator() { in_podman podman exec -i "$(container coordinator)" "$@"; } # COMMAND...
+image_has() { in_coordinator signet "$1" --json | jq -e "$2" >/dev/null; } # QUESTION CONDITION
+
+pump_rows() { # FIRST COUNT FLOW
+  awk -v first="$1" -v count="$2" -v flow="$3" 'BEGIN { srand(first)
+    for (i = first; i < first + count; i++) printf "%d,%.2f,%.2f\n", 1750000000 + 60 * i, flow + rand(), 3 + rand() }'
+}
+
+# The agent's log becomes that of a pump, and nothing but its job is started.
+image_raises_alarm() {
+  local log=$image_work/signet-test/train.csv
+  in_coordinator signet stop && rm "$image_work/signet-test/test.csv" || return
+  { say time,flow,bar && pump_rows 0 3000 40; } >"$log"
+  in_coordinator signet init data/train.csv --anomalies --agents 1 --name pump >"$image_work/signet-test/pump.toml" &&
+    in_coordinator signet start data/pump.toml --wait &&
+    eventually 60 image_has models 'any(.boards[].models[]; .is_watched)' || return
+  pump_rows 3000 30 20 >>"$log"
+  eventually 30 image_has alarms 'any(.boards[]; .unanswered > 0)'
+}
+
 # compose.yaml as it stands, but for its name and port: the agent joins by itself, both end when they are told to,
 # and a second start goes on with the run.
 test_images() { # ARCH
@@ -209,6 +229,7 @@ test_images() { # ARCH
   compose up -d || image_fail "$1" "they do not start again"
   eventually 120 image_votes 20 || image_fail "$1" "no rounds after a second start"
   logs_say coordinator 'resuming run' || image_fail "$1" "the run began anew"
+  image_raises_alarm >>"$image_work/compose.log" 2>&1 || image_fail "$1" "no alarm reaches the coordinator"
   end_images
-  say "images of $1: an agent joined, voted, and went on after a restart, in $(seconds_since "$started")"
+  say "images of $1: an agent joined, voted, went on after a restart and raised an alarm, in $(seconds_since "$started")"
 }
