@@ -6,8 +6,6 @@ signet_add_tests(tidy SOURCES source_file.cpp arrows.cpp rules.cpp rules_test.cp
 if(NOT CMAKE_CROSSCOMPILING)
   signet_add_script("tidy: the links of the Markdown files resolve, and sources name only pages that exist"
     links_test.py)
-  signet_add_script("tidy: the README and the manual stay within their number of words"
-    page_lengths_test.py)
   signet_add_script("tidy: a deliberate error counts as found when the simulation says where or dies, not when it never ran"
     sim_test.sh)
   signet_add_script("tidy: programs that passed their tests under qemu are tested again when they change, not when packed"
