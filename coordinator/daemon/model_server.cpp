@@ -95,7 +95,7 @@ Status ModelServer::save_reports(Instant now, bool at_once) {
   using namespace model_server_detail;
   const Connections::ByName& boards = connections_.by_name();
   if (alarm_folder_) alarm_folder_->look_at_damaged_files(desk_, now);
-  const Status books = alarm_folder_ ? alarm_folder_->save_changes(desk_, now, at_once) : Status();
+  Status books = alarm_folder_ ? alarm_folder_->save_changes(desk_, now, at_once) : Status();
   if (folder_.empty() || (!changed_ && boards.empty())) return books;
   const Duration wait =
       changed_ ? kSaveWait + kSaveWaitPerBoard * std::ssize(boards) : kContactsEvery;

@@ -17,8 +17,9 @@ Notifier::Notifier(std::vector<std::string> command, const std::string& folder)
   remove_unfinished_writes(path_);
   const auto text = read_file_start(path_, kFileBytesMax);
   auto saved = text ? Notices::read(to_text(*text)) : text.error();
-  if (saved) notices_ = *std::move(saved);
-  if (!saved && saved.error().kind != ErrorKind::Missing)
+  if (saved)
+    notices_ = *std::move(saved);
+  else if (saved.error().kind != ErrorKind::Missing)
     log_warning("{} cannot be read ({}), so the jobs' problems are notified again", path_,
                 saved.error().message);
 }

@@ -23,11 +23,6 @@ Error wrong(const std::string& what) {
   return {ErrorKind::Malformed, "message about alarms: " + what};
 }
 
-template <typename Number>
-flatbuffers::Optional<Number> if_known(const std::optional<Number>& number) {
-  return number ? flatbuffers::Optional<Number>(*number) : flatbuffers::nullopt;
-}
-
 /// The names of a job's alarms. Their numbers begin at 1, and 0 stands for none.
 class Names {
  public:
@@ -135,7 +130,7 @@ bool read_alarm(const fb::Alarm& t, const std::vector<std::string>& names, Board
 Result<AlarmsOfJob> read_job(const fb::JobAlarms& t, std::size_t room) {
   AlarmsOfJob job{.job = "", .until = t.until(), .watch = watch_of(t.watch()), .log = t.log()};
   if (!read_name(t.job(), job.job) || !is_name(job.job)) return wrong("a job has an invalid name");
-  if (const auto scored_ms = t.scored_ms()) job.scored_ms = *scored_ms;
+  job.scored_ms = t.scored_ms();
   if (t.alarms() == nullptr) return job;
   const std::size_t count = t.alarms()->size();
   if (count > room) return wrong("too many alarms");
@@ -192,7 +187,7 @@ flatbuffers::Offset<fb::BoardAlarms> store(Builder& b, const BoardAlarms& alarms
     const auto structs = b.CreateVectorOfStructs(all);
     jobs.push_back(fb::CreateJobAlarms(b, name, job.until, texts, structs,
                                        static_cast<std::uint8_t>(job.watch), job.log,
-                                       if_known(job.scored_ms)));
+                                       job.scored_ms));
   }
   return fb::CreateBoardAlarmsDirect(b, alarms.sent_s, &jobs, alarms.starts_wait_s,
                                      alarms.ends_wait_s);
@@ -222,10 +217,9 @@ flatbuffers::Offset<fb::MarkReport> store(Builder& b, const MarkReport& report) 
   for (const RefusedMark& one : report.refused)
     refused.push_back(fb::CreateRefusedMark(b, one.number, static_cast<std::uint8_t>(one.outcome)));
   const auto& row = report.newest_row;
-  return fb::CreateMarkReportDirect(b, report.until, refused.empty() ? nullptr : &refused,
-                                    report.digest,
-                                    if_known(row ? std::optional(row->clock_ms) : std::nullopt),
-                                    if_known(row ? row->offset_min : std::nullopt));
+  return fb::CreateMarkReportDirect(
+      b, report.until, refused.empty() ? nullptr : &refused, report.digest,
+      row ? std::optional(row->clock_ms) : std::nullopt, row ? row->offset_min : std::nullopt);
 }
 
 flatbuffers::Offset<fb::BoardMarks> store(Builder& b, const BoardMarks& part) {

@@ -38,13 +38,11 @@ Body body_of(Builder& b, const ModelOffers& m) {
   const auto retired_list = retired.empty() ? 0 : b.CreateVector(retired);
   const auto saved_alarms = alarm_codec::store(b, m.saved_alarms);
   const auto marks = alarm_codec::store(b, m.marks);
-  flatbuffers::Optional<std::uint64_t> wanted;
-  if (m.wanted_marks_after) wanted = *m.wanted_marks_after;
-  return {
-      fb::ModelsBody::ModelOffers,
-      fb::CreateModelOffers(b, name, m.open_run.value, m.report_digest, offer_list, retired_list,
-                            true, saved_alarms, m.marks_after, marks, m.last_mark, wanted)
-          .Union()};
+  return {fb::ModelsBody::ModelOffers,
+          fb::CreateModelOffers(b, name, m.open_run.value, m.report_digest, offer_list,
+                                retired_list, true, saved_alarms, m.marks_after, marks, m.last_mark,
+                                m.wanted_marks_after)
+              .Union()};
 }
 
 Body body_of(Builder& b, const BoardAlarms& m) {
@@ -186,7 +184,7 @@ Result<ModelMessage> read(const fb::ModelOffers& t) {
   auto marks = saved_alarms ? alarm_codec::read(t.marks()) : saved_alarms.error();
   if (!marks) return marks.error();
   m.last_mark = t.last_mark();
-  if (const auto wanted = t.wanted_marks_after()) m.wanted_marks_after = *wanted;
+  m.wanted_marks_after = t.wanted_marks_after();
   m.saved_alarms = *std::move(saved_alarms);
   m.marks_after = t.marks_after();
   m.marks = *std::move(marks);

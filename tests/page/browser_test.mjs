@@ -860,8 +860,8 @@ test("another machine opens the page with its key, and the keyboard copies each 
     const page = await open(`${fleet.address}/${key}`, laptop);
     const pages = { laptop: page };
     assert.doesNotMatch(page.url(), /key/);
-    await page.locator("#token-command + .copy").press("Enter");
-    assert.equal(await pasted(page), "signet token");
+    await page.locator("#start-command + .copy").press("Enter");
+    assert.equal(await pasted(page), "signet start job.toml");
     await page.goto(`${fleet.address}/#runs`);
     await shows(pages, "no-runs", "#no-runs", /There is no run yet\. Begin with the first steps/);
     await go(pages, "Alarms");

@@ -6,6 +6,7 @@
 
 #include "core/base/error.hpp"
 #include "core/base/text.hpp"
+#include "core/data/names.hpp"
 #include "core/data/settings/sizes.hpp"
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/periods/period_files.hpp"

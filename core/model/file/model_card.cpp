@@ -292,7 +292,7 @@ void read_held_out_errors(CardReader& reader, ModelCard& card) {
   if (reader.find("false_alarms") != nullptr) {
     const Json share = reader.json("false_alarms");
     card.false_alarms = share.is_number() ? share.get<double>() : -1;
-    if (!(card.false_alarms > 0 && card.false_alarms < 1))
+    if (*card.false_alarms <= 0 || *card.false_alarms >= 1)
       reader.malformed("false_alarms", "is not a number above 0 and below 1");
   }
   if (reader.find("holdout") != nullptr) {

@@ -45,7 +45,6 @@ function row(run, isSelected) {
     box.value = run.id;
     box.defaultChecked = isSelected;
     const [mood, state] = runState(run);
-    box.ariaLabel = `Select run ${run.id}`;
     const about = [run.withheld, run.declined_by.length === 0 ? "" : `by ${run.declined_by.join(", ")}`, mood === "bad" ? run.ended : count(run.round, "round") + (run.continued === "" ? "" : ` after run ${run.continued}`), date(run.time)];
     if (!run.is_of_faults && (run.trivial_accuracy !== null || run.trivial_loss !== null))
         about.push(`${verdicts[run.verdict] ?? "trivial answer"}: ${result(scoreOf(run, "trivial_"), run.targets)}`);
@@ -54,6 +53,7 @@ function row(run, isSelected) {
     if (run.result_model !== "")
         about.push(`result of ${fileName(run.result_model)}${run.is_of_network ? ", network alone" : ""}`);
     const name = run.id.startsWith(run.job) ? run.id : `${run.id}: ${run.job}`;
+    box.ariaLabel = name;
     const remark = join("span", "remark", make("span", mood, state), ...about.filter((part) => part !== "").map((part) => ` · ${part}`));
     return join("li", "", join("label", "", box), runLink(run.id, name, "name"), make("span", "result", runResult(run)), remark);
 }
