@@ -45,6 +45,11 @@ class NotifiedCase(LaptopCase):
 
         wait_for(f"a notice of {period}", lambda: any(period[0] <= start < period[1] for start in starts()), 0.05)
 
+    def watchers(self, board: str) -> list[int]:
+        agent = self.fleet.agents[board].starts[-1].pid
+        return [int(pid) for task in Path(f"/proc/{agent}/task").iterdir()
+                for pid in (task / "children").read_text().split()]
+
     def problems(self) -> dict[str, Any]:
         return {one["problem"]: one for one in self.fleet.health()["problems"] if one["needs_action"]}
 
@@ -146,11 +151,6 @@ class Failures(NotifiedCase):
         self.await_clog(period)
         wait_for("the recovery", lambda: "cannot_notify" not in self.problems(), 0.1)
         self.assertEqual(len(self.notified("Alarm on")), 1)
-
-    def watchers(self, board: str) -> list[int]:
-        agent = self.fleet.agents[board].starts[-1].pid
-        return [int(pid) for task in Path(f"/proc/{agent}/task").iterdir()
-                for pid in (task / "children").read_text().split()]
 
     def test_a_watcher_that_keeps_failing_is_a_problem_and_misses_nothing(self) -> None:
         self.begin_watching()
