@@ -89,7 +89,9 @@ class Levels(FleetCase):
                 self.write_logs(day + 1, episodes)
             decisions = self.night()
             self.assertEqual({model["state"] for model in decisions.values()}, {"current"}, decisions)
-            self.assertEqual(self.fleet.health()["problems"], [])
+            # A fault after the first night may raise an alarm, but one that the first model has learned must not.
+            problems = {one["problem"] for one in self.fleet.health()["problems"]}
+            self.assertLessEqual(problems, {"unanswered_alarms"} if day else set())
             self.check_pumps(TRAINED, "dry")
         self.check_pumps(TRAINED, "clog")
 

@@ -355,14 +355,19 @@ class Remedies(FleetCase):
         self.init("--anomalies")
         self.fleet.switch_on("a")
         self.night()
+        wait_for("the watcher", lambda: self.fleet.models()["a"]["is_watched"], 0.05)
         world.drift(True)
         write_log(self.fleet.log("a"), log + world.rows("a", 3, faults=False))
+        wait_for("the alarm", lambda: self.fleet.ask("alarms", "a")["boards"][0]["unanswered"], 0.05)
         self.night()
         self.run_command(self.remedy("lasting_anomaly"))
         self.fleet.decisions()
-        for alarm in wait_for("the alarm", lambda: self.fleet.ask("alarms", "a")["boards"][0]["alarms"], 0.05):
+        self.night()
+        self.fleet.decisions()
+        self.assertEqual([one["problem"] for one in self.fleet.health()["problems"]], ["unanswered_alarms"])
+        for alarm in self.fleet.ask("alarms", "a")["boards"][0]["alarms"]:
             self.run_command(f"`{alarm['dismiss']}`")
-        self.ends_well()
+        self.assertTrue(self.fleet.health()["healthy"], self.fleet.health()["text"])
 
     def test_two_spellings_of_a_label_are_merged(self):
         log = "x,y\n" + "".join(f"{i % 2 * 5 + i / 1000},{('no', 'yes')[i % 2]}\n" for i in range(900))
