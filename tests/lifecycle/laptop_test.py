@@ -118,7 +118,7 @@ class Week(LaptopCase):
         self.assertEqual((alarm["job"], alarm["class"], alarm["answered"]), ("odd", "", False))
 
         said = self.fleet.signet("alarms").stdout
-        self.assertRegex(said, rf"1 alarm in the last 7 days, 1 unanswered\n.*\nwest +{alarm['from']} .*anomaly in")
+        self.assertRegex(said, rf"1 alarm in the last 7 days, 1 unanswered\n.*\nwest +{alarm['from']} .*anomaly .*bar low")
         command = said.split("dismiss it:\n")[1].splitlines()[0].strip()
         self.assertEqual(command, alarm["confirm"])
         self.paste(command.removesuffix("fault") + "leak")
@@ -267,7 +267,9 @@ class Keys(LaptopCase):
         self.assertEqual([one["state"] for one in self.board("garden")["alarms"]], ["answered: normal"])
 
         def saved() -> list[str]:
-            return sorted(name.split(".")[0] for name in os.listdir(self.fleet.path("signet.alarms")) if name[0] != ".")
+            """If a write was under way at the chmod above, its temporary file could not be deleted."""
+            names = os.listdir(self.fleet.path("signet.alarms"))
+            return sorted(name.split(".")[0] for name in names if name.endswith(".alarms"))
 
         wait_for("the renamed file", lambda: saved() == ["east", "garden"])
         self.fleet.ask("revoke", "garden")
