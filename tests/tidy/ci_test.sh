@@ -73,12 +73,12 @@ chmod +x "$folder/build/dev/tests/tidy/test_tidy"
 
 # Each group is a job of the workflow, runs its whole list, and fails with any of its steps.
 declare -A steps=(
-  [default]='build dev,build parsers,test --complete,format --check,lint,check32 --changed,page --check,neon,test parsers,bench --preset dev quick,bench arm arm64 --check,kills --preset dev --count 12,faults --preset dev --seconds 1,page test'
+  [default]='build dev,test --complete,format --check,lint,check32 --changed,page --check,neon,bench --preset dev quick,kills --preset dev --count 12,faults --preset dev --seconds 1,page test'
   [asan]='test asan -- --label-exclude ^(long|tests/tidy)$'
   [tsan]='test threads'
-  [attacks]='hostile --preset dev --seconds 1,fuzz --seconds 4'
+  [attacks]='test parsers,hostile --preset dev --seconds 1,fuzz --seconds 4'
   [mutants]='sim --mutants'
-  [boards]='mca --check,bench --preset dev gradients --only-memory --memory-max 52,bench arm armhf armv6 --check,neon armhf'
+  [boards]='mca --check,bench --preset dev gradients --only-memory --memory-max 52,bench arm arm64 armhf armv6 --check,neon armhf'
   [nights]='nights'
   [release]='build release,build dev test_system,check32,laptop-test')
 asked() { [[ $(sort "$folder/asked") == "$(tr , '\n' <<<"$1" | sort)" ]] || fail "the steps were: $(<"$folder/asked")"; }
@@ -105,7 +105,6 @@ FAKE_SLOW='test' run 1 --minutes 0.08
 has 'failed: tests (stopped after'
 has '== lint: ok' # It does not wait for the tests.
 has 'failed: NEON kernels under qemu (not started'
-has 'failed: parsers under the sanitizers (not started'
 has 'failed: kills (not started'
 ends_with '0 passed, 0 failed'
 
@@ -116,7 +115,7 @@ ends_with '1 passed, 1 failed'
 
 FAKE_SLOW=lint run 1 --minutes 0.1
 has 'failed: lint ('
-has 'failed: instructions on arm64 (not started'
+has 'failed: changed sources for 32-bit boards (not started'
 has '== kills: ok'
 ends_with '12 passed, 0 failed, 1 skipped'
 
