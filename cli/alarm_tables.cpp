@@ -1,6 +1,8 @@
 #include "cli/alarm_tables.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cmath>
 #include <map>
 #include <set>
 #include <vector>
@@ -19,20 +21,61 @@ constexpr std::size_t kBoardsWithCommandsMax = 10;
 
 std::string kind_text(const AlarmAnswer& alarm) {
   if (alarm.summary) return "many alarms" + (alarm.fault.empty() ? "" : " of " + alarm.fault);
-  if (!alarm.fault.empty()) return alarm.fault;
-  std::string columns;
-  for (const std::string& column : alarm.columns)
-    columns += (columns.empty() ? "" : " + ") + column;
-  return columns.empty() ? "anomaly" : "anomaly in " + columns;
+  return alarm.fault.empty() ? "anomaly" : alarm.fault;
+}
+
+std::string cause_text(const CauseAnswer& cause) {
+  return cause.column + (cause.direction.empty() ? "" : " " + cause.direction);
+}
+
+std::string causes_cell(const AlarmAnswer& alarm) {
+  std::string text;
+  for (const CauseAnswer& cause : alarm.causes)
+    text += (text.empty() ? "" : ", ") + cause_text(cause);
+  return text;
+}
+
+/// A block for each point, between the lowest and the highest value.
+std::string blocks_of(const ReadingsAnswer& readings) {
+  constexpr std::array kBlocks{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
+  double low = readings.usual, high = readings.usual;
+  for (const auto* side : {&readings.before, &readings.during})
+    for (const std::optional<double>& value : *side) {
+      low = std::min(low, value.value_or(low));
+      high = std::max(high, value.value_or(high));
+    }
+  const auto blocks = [&](const std::vector<std::optional<double>>& side) {
+    std::string text;
+    for (const std::optional<double>& value : side) {
+      const double share = value && high > low ? (*value - low) / (high - low) : 0;
+      text += value ? kBlocks.at(static_cast<std::size_t>(std::lround(7 * share))) : "·";
+    }
+    return text;
+  };
+  return blocks(readings.before) + "|" + blocks(readings.during);
+}
+
+/// "" unless the board shares its readings.
+std::string readings_table(const std::string& which, const AlarmAnswer& alarm) {
+  if (std::ranges::none_of(alarm.causes,
+                           [](const CauseAnswer& one) { return one.readings.has_value(); }))
+    return "";
+  TextTable table({{"  COLUMN"}, {"USUAL"}, {"IN THE ALARM"}, {"BEFORE          |DURING"}});
+  for (const auto& [column, direction, readings] : alarm.causes)
+    if (readings)
+      table.add({"  " + column, fmt::format("{}", readings->usual),
+                 readings->mean ? fmt::format("{}", *readings->mean) : "-", blocks_of(*readings)});
+  return "the readings of the alarm of " + which + ":\n" + table.text({});
 }
 
 std::string rows_of_alarms(std::span<const BoardAlarmsAnswer> boards, bool is_one_board) {
   std::set<std::string> jobs;
-  bool has_groups = false;
+  bool has_groups = false, has_causes = false;
   for (const BoardAlarmsAnswer& board : boards)
     for (const AlarmAnswer& alarm : board.alarms) {
       jobs.insert(alarm.job);
       has_groups = has_groups || !alarm.group.empty();
+      has_causes = has_causes || !alarm.causes.empty();
     }
   TextTable table({{"BOARD", shown_if(!is_one_board)},
                    {"JOB", shown_if(jobs.size() > 1)},
@@ -41,11 +84,13 @@ std::string rows_of_alarms(std::span<const BoardAlarmsAnswer> boards, bool is_on
                    {"ROWS"},
                    {"GROUP", shown_if(has_groups)},
                    {"ALARM"},
-                   {"STATE"}});
+                   {"STATE"},
+                   {"CAUSES", shown_if(has_causes)}});
   for (const BoardAlarmsAnswer& board : boards)
     for (const AlarmAnswer& alarm : board.alarms)
       table.add({board.name, alarm.job, alarm.from, alarm.to, std::to_string(alarm.rows),
-                 alarm.group, kind_text(alarm), alarm.state + (alarm.open ? ", going on" : "")});
+                 alarm.group, kind_text(alarm), alarm.state + (alarm.open ? ", going on" : ""),
+                 causes_cell(alarm)});
   // Times and commands are pasted, so they must not be wrapped.
   return table.text({});
 }
@@ -55,10 +100,10 @@ std::string commands_text(const std::string& board, const AlarmAnswer& alarm, co
   const auto line = [&asked](const std::string& command) {
     return "  " + as_typed(command, asked) + "\n";
   };
-  std::string text = "\n";
+  std::string text = "\n" + readings_table(which, alarm);
   if (!alarm.refusal.empty())
     text += "the last mark for the alarm of " + which + " was refused: " + alarm.refusal + "\n";
-  if (alarm.answered) return alarm.refusal.empty() ? "" : text;
+  if (alarm.answered) return text == "\n" ? "" : text;
   if (alarm.dismiss.empty())
     return text + "to answer the alarm of " + which + ", from which no job can learn:\n" +
            line(alarm.leave_out);

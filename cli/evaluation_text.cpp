@@ -183,6 +183,18 @@ std::string alarm_rows(const AlarmCounts& counts) {
          faulty_rows(counts);
 }
 
+std::string fault_rows(const AlarmCounts& counts) {
+  const auto rate = counts.false_alarms_a_month();
+  const auto delay_ms = counts.median_delay_ms();
+  return "\n" +
+         table_row("false alarms",
+                   fmt::format("{} of {}", counts.false_alarms, counted(counts.alarms, "alarm")) +
+                       (rate ? fmt::format(" ({:.1f} a month)", *rate) : "")) +
+         table_row("events found",
+                   fmt::format("{} of {}", counts.events_found, counts.events) +
+                       (delay_ms ? "; the median delay is " + delay_text(*delay_ms) : ""));
+}
+
 Json alarms_json(const AlarmCounts& counts) {
   return {{"count", counts.alarms},
           {"false", counts.false_alarms},
@@ -288,6 +300,18 @@ Json result_json(const ModelCard& card, const Evaluation& e) {
 
 }  // namespace evaluation_text_detail
 
+Json seconds_json(std::optional<std::int64_t> ms) {
+  return ms ? Json(static_cast<double>(*ms) / 1000) : Json();
+}
+
+std::string delay_text(std::int64_t ms) {
+  const double seconds = static_cast<double>(ms) / 1000;
+  if (seconds < 120) return fmt::format("{:.0f} s", seconds);
+  if (seconds < 7200) return fmt::format("{:.0f} min", seconds / 60);
+  return seconds < 172'800 ? fmt::format("{:.1f} h", seconds / 3600)
+                           : fmt::format("{:.1f} days", seconds / 86'400);
+}
+
 std::string evaluation_table(const ModelCard& card, const Evaluation& answers,
                              const Evaluation& network) {
   using evaluation_text_detail::classes_table;
@@ -322,7 +346,9 @@ std::string evaluation_table(const ModelCard& card, const Evaluation& answers,
     text += table_row("median error", fmt::format("{:.4g}", quantile(answers.errors, 0.5))) +
             table_row("99 % below", fmt::format("{:.4g}", quantile(answers.errors, 0.99))) +
             table_row("largest error", fmt::format("{:.4g}", answers.errors.back()));
-  if (answers.alarms) text += evaluation_text_detail::alarm_rows(*answers.alarms);
+  if (answers.alarms)
+    text += names_faults(card) ? evaluation_text_detail::fault_rows(*answers.alarms)
+                               : evaluation_text_detail::alarm_rows(*answers.alarms);
   return text;
 }
 
@@ -333,6 +359,10 @@ std::string evaluation_json(const ModelCard& card, const Evaluation& answers,
   if (card.forecasts_changes()) json["answers"] = result_json(card, answers);
   if (answers.intervals) json["intervals"] = intervals_json(*answers.intervals);
   if (answers.alarms) json["alarms"] = alarms_json(*answers.alarms);
+  if (answers.alarms && names_faults(card)) {
+    json["alarms"]["false_a_month"] = or_null(answers.alarms->false_alarms_a_month());
+    json["alarms"]["median_delay_s"] = seconds_json(answers.alarms->median_delay_ms());
+  }
   return print_json(json, 2) + "\n";
 }
 

@@ -66,6 +66,14 @@ signet_service_package(agent signet-agent signet-trainer.service signet-join.ser
 signet_service_package(coordinator signet-coordinator signet-serve.service)
 signet_package(cli signet)
 
+# For `signet upgrade`. `./dev cross` writes the owner's public key to signet.asc; published packages have none.
+set(signet_agent_deploy ${PROJECT_SOURCE_DIR}/agent/deploy)
+install(PROGRAMS ${signet_agent_deploy}/signet-upgrade DESTINATION libexec COMPONENT agent EXCLUDE_FROM_ALL)
+install(FILES ${signet_agent_deploy}/signet-upgrade.path ${signet_agent_deploy}/signet-upgrade.service
+        DESTINATION lib/systemd/system COMPONENT agent EXCLUDE_FROM_ALL)
+install(FILES ${signet_agent_deploy}/signet-rollback.service DESTINATION share/signet-agent COMPONENT agent EXCLUDE_FROM_ALL)
+install(FILES ${PROJECT_BINARY_DIR}/signet.asc DESTINATION share/keyrings COMPONENT agent EXCLUDE_FROM_ALL OPTIONAL)
+
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME signet)
 set(CPACK_PACKAGE_VERSION ${SIGNET_VERSION})

@@ -1,9 +1,9 @@
-# The version of this tree: 0.13.COMMITS, so that a package of a later commit is a later one for apt. A shallow clone and
-# an archive (git archive, a release's tarball) cannot count: there it is 0.13.0+TIME, the time of the commit.
+# The version of this tree: 0.14.COMMITS, so that a package of a later commit is a later one for apt. A shallow clone and
+# an archive (git archive, a release's tarball) cannot count: there it is 0.14.0+TIME, the time of the commit.
 # python/setup.py has a copy of the series, which a test compares.
-set(signet_series 0.13)
+set(signet_series 0.14)
 
-# 0.13.0+20260131170000 of seconds since 1970.
+# 0.14.0+20260131170000 of seconds since 1970.
 function(signet_version_of_time seconds out)
   set(before "$ENV{SOURCE_DATE_EPOCH}")
   set(ENV{SOURCE_DATE_EPOCH} ${seconds})

@@ -30,7 +30,7 @@ set_source_files_properties(${file_sources} PROPERTIES SKIP_UNITY_BUILD_INCLUSIO
 
 signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xxhash)
 signet_add_library(model
-  SOURCES model.cpp ../core/predict/predictor.cpp ../core/predict/trained_inputs.cpp
+  SOURCES model.cpp ../core/predict/predictor.cpp ../core/predict/readings.cpp ../core/predict/trained_inputs.cpp
   MODULES data model_file model json base LINK xxhash)
 set(answer_sources answer_stream alarms/alarms alarms/normal_errors forecasts/forecast_fallback
   forecasts/forecast_steps intervals/error_rows intervals/held_out_errors intervals/intervals)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from setuptools import setup
 
-SERIES = "0.13"  # as in cmake/SignetVersion.cmake; this folder can be installed without that file
+SERIES = "0.14"  # as in cmake/SignetVersion.cmake; this folder can be installed without that file
 ROOT = Path(__file__).resolve().parent.parent
 
 

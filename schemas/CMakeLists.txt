@@ -1,7 +1,7 @@
 # Generated at build time: code of one flatc does not compile against another's headers.
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 set(headers "")
-foreach(family join round catch_up presence enrolment tensors models)
+foreach(family join round catch_up presence enrolment tensors models upkeep)
   add_custom_command(
     OUTPUT ${generated}/schemas/${family}_generated.h
     COMMAND ${FLATC} --cpp --cpp-std c++17 --scoped-enums -o ${generated}/schemas

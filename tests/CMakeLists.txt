@@ -49,7 +49,7 @@ find_program(SIGNET_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)  # D
 include(suites.cmake)
 
 foreach(module core/base core/identity core/privacy core/kernels core/rules core/signs core/vote core/pictures core/sound core/backbone core/data core/input core/model core/onnx core/optim
-             core/config core/job core/predict core/wire core/platform core/export core/mqtt agent alarms coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)
+             core/config core/job core/predict core/wire core/platform core/export core/mqtt agent alarms upkeep coordinator simulation cli library memory paper remarks sim fuzz golden system lifecycle tidy)
   add_subdirectory(${module})
 endforeach()
 add_subdirectory(bench)  # built on demand: ./dev bench

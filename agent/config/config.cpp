@@ -6,6 +6,7 @@
 #include "core/base/error.hpp"
 #include "core/base/from_text.hpp"
 #include "core/base/name.hpp"
+#include "core/config/board_settings.hpp"
 #include "core/config/daemon_keys.hpp"
 #include "core/config/rules.hpp"
 #include "core/identity/secret.hpp"
@@ -93,6 +94,17 @@ Keys make_keys() {
        "only to a coordinator of the same user on this machine; on: always encrypt; off: never "
        "encrypt (for trusted networks only)."},
       config::encryption_words(), [](auto& c) -> auto& { return c.encryption; });
+  keys.word<UpgradeMode>(
+      {"upgrades",
+       "Whether `signet upgrade` may install packages that the owner has signed. auto: on, unless "
+       "privacy.epsilon_max is set, because a package could remove that limit."},
+      {{"auto", UpgradeMode::Auto}, {"on", UpgradeMode::On}, {"off", UpgradeMode::Off}},
+      [](auto& c) -> auto& { return c.upgrades; });
+  keys.word<bool>(
+      {"share_readings",
+       "yes: each alarm has a short curve of its columns, so that you can judge it on the laptop. "
+       "`signet-agent join --share-readings` sets this; the coordinator cannot."},
+      {{"no", false}, {"yes", true}}, [](auto& c) -> auto& { return c.shares_readings; });
   keys.text(
       {"data.path",
        "Path of the training data: a folder, a csv file, or a pattern such as logs/*.csv. Set it "
@@ -110,11 +122,12 @@ Keys make_keys() {
   keys.integer(
       {"training.batch",
        "Batch size on this board; lower it if the board is too slow. 0 uses the job's batch size."},
-      {0, 65536, "samples"}, [](auto& c) -> auto& { return c.batch; });
+      {0, config::kBoardBatchMax, "samples"}, [](auto& c) -> auto& { return c.batch; });
   keys.integer({"training.threads",
                 "Number of threads that compute gradients (does not affect the result); 0 uses all "
                 "processors but one."},
-               {0, 256, "threads"}, [](auto& c) -> auto& { return c.threads; });
+               {0, config::kBoardThreadsMax, "threads"},
+               [](auto& c) -> auto& { return c.threads; });
   add_guest_keys(keys);
   add_model_keys(keys);
   add_budget_keys(keys);

@@ -52,6 +52,9 @@ struct PrivacyRules {
   bool operator==(const PrivacyRules&) const = default;
 };
 
+/// Whether `signet upgrade` may upgrade a board. Auto: unless it has a privacy limit.
+enum class UpgradeMode { Auto, On, Off };
+
 /// The configuration of a board. All other settings come from the coordinator.
 struct AgentConfig {
   std::string name;  ///< "": that of the key, or without a key that of the host
@@ -79,6 +82,8 @@ struct AgentConfig {
   std::map<std::string, std::string> further_periods = {};
   /// By the job's name: where its watcher finds new samples, if not among its training data.
   std::map<std::string, std::string> watched_paths = {};
+  UpgradeMode upgrades = UpgradeMode::Auto;
+  bool shares_readings = false;  ///< its alarms have a curve of their columns
 
   /// `files` with the column names, the encoding and the further periods of this board's logs.
   DataFiles own_files(DataFiles files) const {

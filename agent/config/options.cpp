@@ -85,6 +85,9 @@ CommandOptions add_join(CommandParser& parser, JoinOptions& options, bool& do_no
   join.option("--name", options.name, "NAME",
               "Name of this board; default: the name in the token, or the host name");
   join.option("--data", options.data_path, "DIR", "Folder (or csv file) of the training data");
+  join.flag("--share-readings", options.shares_readings,
+            "Send a short curve of its columns with each alarm, so that you can judge it on the "
+            "laptop; without this, alarms have no values");
   join.flag("--no-start", do_not_start, "Do not enable or start the service");
   join.seconds("--timeout-s", options.timeout_s,
                "Time in seconds to wait for the coordinator; default: 60, or 30 days with "

@@ -37,6 +37,7 @@ struct JoinOptions {
   bool start = true;                           ///< start the service, if there is systemd
   double timeout_s = 0;                        ///< 0: the default
   std::vector<std::string> boot_folders = {};  ///< in place of `token`: folders with a token file
+  bool shares_readings = false;
 
   bool operator==(const JoinOptions&) const = default;
 };

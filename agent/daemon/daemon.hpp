@@ -9,6 +9,7 @@
 #include "agent/daemon/agent_run.hpp"
 #include "agent/model/model_keeper.hpp"
 #include "agent/offers/model_taker.hpp"
+#include "agent/upkeep/upkeep_taker.hpp"
 #include "core/config/exit_code.hpp"
 #include "core/platform/net/transport.hpp"
 #include "core/platform/process/service.hpp"
@@ -58,7 +59,14 @@ class AgentDaemon {
     identity_.stays = true;
   }
   /// See Watchers::start_with().
-  void watch_logs_with(std::string program) { offers_.watch_logs_with(std::move(program)); }
+  void watch_logs_with(std::string program) { watcher_program_ = std::move(program); }
+  /// Lets the daemon take upgrades and settings. It stops when these need a restart. If it
+  /// `has_crashed` repeatedly, it first gives an upgrade a chance. `upkeep` must outlive the
+  /// object.
+  void take_upkeep(UpkeepTaker& upkeep, bool has_crashed) {
+    upkeep_ = &upkeep;
+    has_crashed_ = has_crashed;
+  }
   /// Sets a question that is asked while the board's key is denied. If the answer is yes, the
   /// daemon stops.
   void stop_if_denied_and(std::function<bool()> has_joined_again) {
@@ -78,7 +86,9 @@ class AgentDaemon {
     Over,
   };
 
+  void await_installer();
   void turn();
+  void turn_upkeep();
   void begin_run();
   bool run_finished() const;
   void end_session();
@@ -123,6 +133,9 @@ class AgentDaemon {
   Allowance allowance_;
   ModelKeeper model_;
   ModelTaker offers_;
+  std::string watcher_program_;
+  UpkeepTaker* upkeep_ = nullptr;
+  bool has_crashed_ = false;
   std::unique_ptr<Worker> finder_;  // null without find_
   AgentRun::Parts parts_;
   std::unique_ptr<AgentRun> run_;  // null before run(); last, because its thread uses the parts

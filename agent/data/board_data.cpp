@@ -51,8 +51,8 @@ Error with_other_log(Error error) {
   if (error.cause != Cause::ColumnNotInHeader) return error;
   return with_remedy(
       std::move(error),
-      "if this job needs another log, put the line \"JOB\" = \"PATH\" into the table "
-      "[data.paths] at the end of agent.toml, and restart the agent");
+      "if this job needs another log, run `signet set BOARD data.paths.JOB PATH`, or put the line "
+      "\"JOB\" = \"PATH\" into the table [data.paths] at the end of agent.toml");
 }
 
 /// Of the files, and then of their tables of periods.

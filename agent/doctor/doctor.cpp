@@ -264,6 +264,7 @@ Findings examine(const DoctorOptions& options, const std::string& state_folder, 
   context.limited = limited;
   look_at_configuration(options.config_file, context, findings);
   if (context.configured) {
+    if (!limited) context.config = with_saved_settings(std::move(context.config), state_folder);
     // First, so that an unusable key is not mistaken for a refusal by the coordinator.
     const Finding keys = look_at_keys(context);
     findings.push_back(keys);

@@ -40,7 +40,7 @@ bool wait_for_model_file(FollowSetup setup) {
   return PredictionService(std::move(setup)).wait_for_model_file();
 }
 
-ExitCode follow(FollowSetup setup) {
+std::optional<ExitCode> follow(FollowSetup setup) {
   const std::string path = setup.options.data;
   const auto fail = setup.io.fail;
   PredictionService service(std::move(setup));
@@ -52,6 +52,7 @@ ExitCode follow(FollowSetup setup) {
     read = follow_pipe(service);
   }
   service.end();
+  if (service.is_outdated()) return std::nullopt;
   if (!read && service.runs()) {
     fail(read.error().message);
     return ExitCode::Data;

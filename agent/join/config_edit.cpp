@@ -88,7 +88,8 @@ std::optional<std::string> with_values(std::string text, AgentConfig config,
                     change(&AgentConfig::server_key, "server_key", joined.server_key) &&
                     change(&AgentConfig::key_file, "key_file", joined.key_file) &&
                     change(&AgentConfig::encryption, "encryption", "auto") &&
-                    change(&AgentConfig::data_path, "data.path", joined.data_path);
+                    change(&AgentConfig::data_path, "data.path", joined.data_path) &&
+                    change(&AgentConfig::shares_readings, "share_readings", "yes");
   return done ? std::optional(std::move(text)) : std::nullopt;
 }
 

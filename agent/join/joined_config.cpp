@@ -35,6 +35,7 @@ AgentConfig joined_config(const AgentConfig& before, const JoinOptions& options,
   if (config.encryption == config::EncryptionMode::Off)
     config.encryption = config::EncryptionMode::Auto;
   if (options.data_path) config.data_path = *options.data_path;
+  if (options.shares_readings) config.shares_readings = true;
   return config;
 }
 

@@ -6,4 +6,4 @@ add_library(signet_agent_label STATIC
 add_library(signet::agent_label ALIAS signet_agent_label)
 target_link_libraries(signet_agent_label
   PUBLIC signet::agent_config signet::agent_model signet::core_input signet::platform signet::wire
-  PRIVATE signet::agent_board signet::board_data signet::predict signet::warnings)
+  PRIVATE signet::agent_board signet::board_data signet::predict signet::saved_settings signet::warnings)

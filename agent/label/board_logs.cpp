@@ -12,6 +12,7 @@
 #include "agent/data/file_stamps.hpp"
 #include "agent/model/board_labels.hpp"
 #include "agent/model/saved_jobs.hpp"
+#include "agent/upkeep/saved_settings.hpp"
 #include "core/base/error.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
@@ -101,6 +102,15 @@ BoardModels models_of_board(const AgentConfig& config, const std::string& state_
   if (rules.file.empty() && !config.key_file.empty())
     rules.first_name = EnrolledName(config.key_file, "").first();
   return {rules, config.name.empty() ? name_from_host(host_name()) : config.name};
+}
+
+std::string settings_path_of(const AgentConfig& config, const std::string& state_folder) {
+  return models_of_board(config, state_folder).path_with(kSettingsSuffix);
+}
+
+AgentConfig with_saved_settings(AgentConfig config, const std::string& state_folder) {
+  apply_settings(read_settings(settings_path_of(config, state_folder)), config);
+  return config;
 }
 
 void BoardLog::prefer(const std::string& job) {

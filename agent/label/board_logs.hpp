@@ -14,6 +14,10 @@ namespace signet {
 /// The model files, as a command finds them that runs beside the agent. `state_folder` is that
 /// of the service, or "".
 BoardModels models_of_board(const AgentConfig& config, const std::string& state_folder);
+/// The file of `signet set`, which lies beside those.
+std::string settings_path_of(const AgentConfig& config, const std::string& state_folder);
+/// See apply_settings().
+AgentConfig with_saved_settings(AgentConfig config, const std::string& state_folder);
 
 /// What a job does with a table of periods; the most important use comes first.
 enum class PeriodUse { Labels, LeavesOut, None };

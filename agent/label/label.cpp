@@ -99,6 +99,7 @@ ExitCode run_label(const LabelOptions& options, const std::string& service_folde
   using namespace label_detail;
   auto config = config_of(options);
   const std::string state = is_of_service(options) ? service_folder : service_state_folder();
+  if (config) config = with_saved_settings(*std::move(config), state);
   auto logs = config ? chosen_logs(options, *config, state) : config.error();
   if (!logs) return refuse(ExitCode::Configuration, logs.error());
   config->further_periods = mark_tables(*config, state);

@@ -35,6 +35,7 @@ void Watchers::start(const std::string& job, Watcher& watcher, Instant now) {
   reading.log_level = config_.log_level;
   reading.renamed = config_.renamed;
   reading.encoding = config_.encoding;
+  reading.shares_readings = config_.shares_readings;
   const std::string settings = agent_config_text(reading);
   const auto marks = config_.further_periods.find(config_.data_path_of(job));
   auto process = ChildProcess::start(

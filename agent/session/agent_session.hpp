@@ -70,6 +70,8 @@ class AgentSession {
   /// The reason if the coordinator has denied the board's key since the last connection.
   std::optional<Exit> denial() const;
   bool is_in_run() const { return joining_.joined(); }
+  /// True if the coordinator has answered the last hello, and has no run.
+  bool waits_for_run() const { return joining_.waits_for_run() && joining_.is_idle(); }
   /// False while local steps are to stop, because the board pauses or the run is over.
   bool wants_steps() const {
     return allowance_.pace != Pace::Paused && !end_.run_is_over() && !ended();

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/error.hpp"
+#include "core/base/text.hpp"
 #include "core/rules/table.hpp"
 
 namespace signet {
@@ -158,6 +159,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
   sent.columns = exact.columns;
   sent.lines_left_out = exact.lines_left_out;
   sent.slow_rows = exact.slow_rows;
+  sent.has_unreadable_times = exact.has_unreadable_times;
   sent.left_out_percent = exact.left_out_percent;
   sent.row_interval_ms = exact.row_interval_ms;
   if (job.evaluate.holdout && exact.held_out)
@@ -212,7 +214,8 @@ void fill_abstention(Abstention abstention, Reason reason, Vote& vote) {
 
 Reason public_data_error(const Error& error) {
   Reason reason = reason_of(error);
-  reason.text = public_place(error.place) + reason.text + kSeeLog;
+  reason.text = public_place(error.place) + reason.text +
+                (error.column.empty() ? kSeeLog : ": " + quoted_text(error.column));
   return reason;
 }
 

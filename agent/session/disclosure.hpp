@@ -45,7 +45,7 @@ inline constexpr std::string_view kHiddenDataError = "the data cannot be used; s
 
 // Messages of readers and trainers may quote data. These functions return the reason that is sent
 // in their place: the fixed phrase for the cause, with numbers of lines, columns, sizes and exit
-// codes.
+// codes, and with the job's own name of a missing column.
 Reason public_data_error(const Error& error);
 Reason public_trainer_problem(const TrainerProblem& problem);
 

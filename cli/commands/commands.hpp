@@ -32,6 +32,8 @@ void add_notify_command(CommandLine& line);
 void add_deploy_command(CommandLine& line);
 void add_forget_command(CommandLine& line);
 void add_retire_command(CommandLine& line);
+void add_upgrade_command(CommandLine& line);
+void add_set_command(CommandLine& line);
 
 /// In the order of the help.
 inline constexpr std::array kCommands{
@@ -40,6 +42,7 @@ inline constexpr std::array kCommands{
     add_rename_command, add_predict_command,  add_evaluate_command, add_export_command,
     add_start_command,  add_stop_command,     add_resume_command,   add_runs_command,
     add_models_command, add_alarms_command,   add_label_command,    add_notify_command,
-    add_deploy_command, add_forget_command,   add_retire_command};
+    add_deploy_command, add_forget_command,   add_retire_command,   add_upgrade_command,
+    add_set_command};
 
 }  // namespace signet

@@ -125,6 +125,27 @@ void withdraw_verdict(Quality& quality) {
   quality.trivial_answer.clear();
 }
 
+/// A model of faults has the alarms that a board would report, which `time_line` gets too.
+Result<AlarmCounts> alarm_counts(const EvaluateCommand& command, Predictor& predictor,
+                                 const Sources& sources, const DataFiles& files,
+                                 std::optional<double> threshold, plot::TimeLine& time_line) {
+  AlarmCounting counting{.answers = {{}, threshold, command.alarms.fixed_threshold},
+                         .labels = command.labels};
+  if (!threshold) {
+    counting.rule = AlarmFinder::Rule::Calm;
+    counting.uses_marks = true;
+    if (command.plot)
+      counting.visit = [&time_line](const JudgedSample& one) { time_line.add(one); };
+  }
+  const auto counts = count_alarms(predictor, sources, files, counting);
+  if (!counts) return counts.error();
+  time_line.set_counts(counts->front());
+  // Those of a model of faults were logged when its samples were loaded.
+  for (const std::string& line : counts->front().remarks)
+    if (threshold) log_warning("{}", line);
+  return counts->front();
+}
+
 ExitCode write_plot(const EvaluateCommand& command, Plot& plot, const PlotInput& input) {
   if (auto added = plot.add(input); !added) return failed_with(ExitCode::Data, added.error());
   const std::string svg = plot.svg(command.model + " on " + command.data, input.evaluation.quality);
@@ -143,7 +164,9 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   if (const Status writable = command.plot ? check_writable(*command.plot) : Status(); !writable)
     return failed_with(ExitCode::Configuration, writable.error());
   const DataFiles machine = files_in_encoding(command.alarms.encoding);
-  const DataFiles files = model->card.forecasts_changes() ? with_kept_pipes(machine) : machine;
+  const DataFiles files = model->card.forecasts_changes() || names_faults(model->card)
+                              ? with_kept_pipes(machine)
+                              : machine;
   const auto sources = find_log(input_settings(model->card), command.data, Part::Any, files);
   const auto data = sources ? load_checked(command, model->card, *sources, files) : sources.error();
   if (!data) return failed_with(ExitCode::Data, data.error());
@@ -156,6 +179,7 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
   if (!network)
     return failed_with(ExitCode::Data, with_prefix(command.data + ": ", network.error()));
   Evaluation evaluation = *network;
+  plot::TimeLine time_line("", card);
   const PlotInput plotted{.predictor = predictor,
                           .samples = *data,
                           .evaluation = evaluation,
@@ -164,7 +188,8 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
                           .threshold = *threshold,
                           .fixed_threshold = command.alarms.fixed_threshold,
                           .labels = command.labels,
-                          .encoding = command.alarms.encoding};
+                          .encoding = command.alarms.encoding,
+                          .time_line = &time_line};
   const auto plot = command.plot ? make_plot(card) : nullptr;
   const AnswerWatcher watcher =
       plot && card.forecasts_changes() ? plot->watch(plotted) : AnswerWatcher();
@@ -176,13 +201,11 @@ ExitCode run_evaluate(const EvaluateCommand& command) {
     evaluation = *evaluate_with_parts(command, predictor, *data, past->forecasts);
   if (coverage) evaluation.intervals = past->inside;
   // The standard input cannot be read again.
-  if (*threshold && card.data.format == "csv" && command.data != "-") {
-    const auto counts = count_alarms(predictor, {{}, *threshold, command.alarms.fixed_threshold},
-                                     *sources, command.labels, files);
+  if ((*threshold || names_faults(card)) && card.data.format == "csv" && command.data != "-") {
+    const auto counts = alarm_counts(command, predictor, *sources, files, *threshold, time_line);
     if (!counts) return failed_with(ExitCode::Data, counts.error());
-    for (const std::string& line : counts->remarks) log_warning("{}", line);
     evaluation.alarms = *counts;
-    if (counts->faulty_samples > 0)
+    if (*threshold && counts->faulty_samples > 0)
       for (Evaluation* one : {&evaluation, &*network}) {
         withdraw_verdict(one->quality);
         if (one->trained) withdraw_verdict(one->trained->others);
@@ -210,7 +233,7 @@ void add_evaluate_command(CommandLine& line) {
                  "intended coverage, such as 0.9");
   command.option("--normal", threshold->options.normal, "FILE", kNormalHelp);
   command.option("--encoding", threshold->options.encoding, "NAME", kEncodingHelp);
-  command.heading("Anomalies");
+  command.heading("Anomalies and faults");
   command.option("--labels", options->labels, "LABELS",
                  "The true faults: a table of periods, or a column with 0 for a normal row and 1 "
                  "for a fault. For a model of faults, the column has their names");

@@ -117,7 +117,7 @@ void add_init_command(CommandLine& line) {
       "Source of each file's label: file (its file name) or folder (the name of its folder)");
   command.flag("--faults", into.faults,
                "Name the faults of machines whose normal readings differ. Without --label, the "
-               "faults are the periods of `signet-agent label`");
+               "faults are the periods of `signet label`");
   command.repeated("--target", into.targets, "COLUMN",
                    "Predict the number in this column; may be repeated");
   command.repeated("--forecast", options->forecast, "COLUMN",

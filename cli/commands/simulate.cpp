@@ -9,6 +9,8 @@
 #include "core/config/command_line.hpp"
 #include "core/config/nearest.hpp"
 #include "core/config/text.hpp"
+#include "core/input/periods/log_times.hpp"
+#include "core/input/periods/period_times.hpp"
 
 namespace signet {
 
@@ -26,7 +28,7 @@ struct SimulateArguments {
   SimulateCommand command;
   OverrideOptions overrides;
   std::optional<std::string> threads, rate, momentum, mu, clip, local_steps;
-  std::optional<std::string> schedule, split, liars, presence, away, combine, batches;
+  std::optional<std::string> schedule, split, liars, presence, away, combine, batches, test_from;
   std::string progress = "auto";
   bool eight_bits = false, four_bits = false, eden = false, nesterov = false;
 };
@@ -37,6 +39,9 @@ void add_usual_options(Command& command, SimulateArguments& raw) {
   command.option("--boards", into.boards_folder, "DIR",
                  "Folder with one file or subfolder per board; their names become the board names");
   command.option("--test", into.test_path, "PATH", "Folder, file or pattern of the test data");
+  command.option("--test-from", raw.test_from, "DATE",
+                 "Train on the rows and periods before this time, and test each board's own model "
+                 "on its later rows; for faults and anomalies, count the alarms");
   command.option("--export", into.export_path, "FILE",
                  "Save the model to FILE, which must end in .safetensors or .onnx; with .onnx, a "
                  ".safetensors file is saved too");
@@ -122,6 +127,11 @@ void read_option(const char* option, const std::optional<std::string>& text, Par
   auto parsed = parse(*text);
   if (!parsed) return append_line(errors, std::string(option) + ": " + parsed.error().message);
   into = std::move(*parsed);
+}
+
+Result<LogTime> parse_date(const std::string& text) {
+  const auto time = parse_period_time(text, DateOrder::Unknown);
+  return time ? Result(log_time(*time)) : time.error();
 }
 
 void refuse(bool given, const char* option, const std::string& why, std::string& errors) {
@@ -219,6 +229,10 @@ void check_board_options(const SimulateArguments& raw, std::string& errors) {
   refuse(command.trainer && command.plot_path, "--plot",
          "cannot be combined with --trainer, because only the trainer command can read the data",
          errors);
+  refuse(raw.test_from && !command.boards_folder, "--test-from",
+         "needs --boards, because each board is tested on its own log", errors);
+  refuse(raw.test_from && (command.test_path || command.compare), "--test-from",
+         "cannot be combined with --test or --compare", errors);
   check_plot_option(command.plot_path, errors);
   const std::string file = command.export_path.value_or(".onnx");
   refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",
@@ -232,6 +246,7 @@ SimulateCommand check_arguments(SimulateArguments& raw, std::string& errors) {
   check_encoding_option(command.encoding, errors);
   check_threads(raw.threads, command.options, errors);
   parse_progress(raw.progress, command.progress, errors);
+  read_option("--test-from", raw.test_from, parse_date, command.test_from, errors);
   read_option("--split", raw.split, parse_split, command.options.split, errors);
   read_option("--liars", raw.liars, parse_liars, command.options.liars, errors);
   read_option("--presence", raw.presence, parse_presence, command.options.presence.share, errors);
@@ -267,7 +282,9 @@ void add_simulate_command(CommandLine& line) {
   Command command(line, "simulate", "Simulate a training run with a whole fleet on this machine.");
   add_usual_options(command, *raw);
   add_research_options(command, *raw);
-  command.examples({"signet simulate job.toml --boards logs --compare --export model.safetensors"});
+  command.examples(
+      {"signet simulate job.toml --boards logs --compare --export model.safetensors",
+       "signet simulate job.toml --boards logs --test-from 2026-03-01 --plot alarms.svg"});
   command.on_parsed(
       [raw](std::string& errors) { return Call(run_simulate, check_arguments(*raw, errors)); });
 }

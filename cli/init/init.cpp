@@ -24,6 +24,7 @@
 #include "cli/init/table_job.hpp"
 #include "cli/init/time_spelling.hpp"
 #include "core/base/error.hpp"
+#include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
 #include "core/config/text.hpp"
 #include "core/data/holdout/holdout.hpp"
@@ -199,10 +200,12 @@ Result<JobDraft> draft_with_times(InitCommand command, const std::vector<Sources
   auto draft = draft_table_job(command, boards, files, findings);
   if (!times->doubt.empty()) findings.warnings.push_back(times->doubt);
   if (draft && !command.encoding.empty())
-    findings.lines.push_back("the job leaves the encoding to each board: add encoding = " +
-                             config::toml_text(command.encoding) +
-                             " to [data] in the agent.toml of those with such logs, and give "
-                             "--encoding to simulate, predict and evaluate");
+    findings.lines.push_back(
+        "the job leaves the encoding to each board: run `signet set BOARD "
+        "data.encoding " +
+        shell_word(command.encoding) +
+        "` for those with such logs, and give "
+        "--encoding to simulate, predict and evaluate");
   if (!draft || times->time_from.empty()) return draft;
   draft->data.push_back({"time_from", config::toml_text(times->time_from)});
   findings.lines.push_back("the time of a row is " + printable(times->time_from));
@@ -376,8 +379,9 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
     findings.lines.emplace_back(
         std::ranges::any_of(sizes, &DataSizes::has_unused_marks)
             ? "no marked fault can be used, so a run fails; the warnings below say why"
-            : "no fault is marked yet, so a run offers no model; after the first fault, run `sudo "
-              "signet-agent label FROM TO CLASS` on its board");
+            : "no fault is marked yet, so a run offers no model; after the first fault, run "
+              "`signet "
+              "label BOARD FROM TO CLASS`");
     others.classes = {*classes.begin() + " and another"};
   } else if (job->data.gathers_classes && classes.size() == 1 && paths.size() == 1) {
     findings.warnings.push_back("this board has only the class " + quoted_text(*classes.begin()) +

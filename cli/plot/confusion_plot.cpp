@@ -40,11 +40,17 @@ class ConfusionPlot final : public Plot {
 
   Status add(const PlotInput& input) override {
     for (const auto& [pair, count] : input.evaluation.confusion) counts_[pair] += count;
+    if (input.time_line != nullptr && !input.time_line->empty()) lines_.push_back(*input.time_line);
     return {};
   }
 
   std::string svg(const std::string& about, const Quality& quality) const override {
-    Page page = page_with_result("Confusion matrix", about, quality);
+    Page page = page_with_result(
+        lines_.empty() ? "Confusion matrix" : "Alarms and confusion matrix", about, quality);
+    if (!lines_.empty()) {
+      TimeLine::draw(page, lines_);
+      page.take(12);
+    }
     page.add_line(
         "Each cell counts samples. A stronger colour means a larger share of the row's samples.");
     const Matrix matrix = make_matrix();
@@ -149,6 +155,7 @@ class ConfusionPlot final : public Plot {
   }
 
   std::vector<std::string> names_;
+  std::vector<TimeLine> lines_;
   std::map<std::pair<std::size_t, std::size_t>, std::uint64_t> counts_;  // by label and prediction
 };
 

@@ -20,7 +20,7 @@ struct Box {
 
 // These colours suit the light and the dark background.
 inline constexpr const char *kInk = "currentColor", *kBlue = "#2f81f7", *kOrange = "#e8710a",
-                            *kPurple = "#a457e8";
+                            *kPurple = "#a457e8", *kRed = "#e5183b";
 
 enum class Mark { Line, Dashes, Area, Dots };
 

@@ -44,6 +44,17 @@ Panel::Panel(Page& page, const Box& box, std::string_view heading, Axis x, Axis 
   draw_axes(box);
 }
 
+Panel::Panel(Page& page, const Box& frame, Axis x, Axis y)
+    : page_(page), x_(std::move(x)), y_(std::move(y)), frame_(frame) {
+  page_.begin_group("panel");
+  std::string grid;
+  for (const Tick& tick : x_.ticks) {
+    const double at = pixel_of({tick.value, 0}).x;
+    grid += path_to('M', {at, frame_.top}) + path_to('L', {at, frame_.bottom()});
+  }
+  page_.path(panel_detail::kGrid, grid + path_around(frame_));
+}
+
 Point Panel::pixel_of(Point point) const {
   return {frame_.left + frame_.width * panel_detail::share_of(x_, point.x),
           frame_.bottom() - frame_.height * panel_detail::share_of(y_, point.y)};

@@ -21,6 +21,8 @@ class Panel {
  public:
   /// `box` includes the heading and the texts of the axes.
   Panel(Page& page, const Box& box, std::string_view heading, Axis x, Axis y);
+  /// Only a frame with the grid of x, for a caller that writes the texts.
+  Panel(Page& page, const Box& frame, Axis x, Axis y);
   Panel(const Panel&) = delete;
   Panel& operator=(const Panel&) = delete;
   ~Panel() { page_.end_group(); }

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "cli/plot/time_line.hpp"
 #include "core/input/sources.hpp"
 #include "core/predict/answer_stream.hpp"
 #include "core/predict/evaluation/evaluation.hpp"
@@ -30,8 +31,9 @@ struct PlotInput {
   std::optional<double> coverage = {};   ///< none: 80 %, if the model has intervals
   std::optional<double> threshold = {};  ///< see find_threshold()
   bool fixed_threshold = false;
-  std::optional<std::string> labels = {};  ///< see count_alarms()
-  std::string encoding = {};               ///< of the sources; "": as the model says
+  std::optional<std::string> labels = {};     ///< see count_alarms()
+  std::string encoding = {};                  ///< of the sources; "": as the model says
+  const plot::TimeLine* time_line = nullptr;  ///< of a model of faults
 };
 
 /// Takes the answers of `predict` with this coverage; `visit` is empty if none are wanted.

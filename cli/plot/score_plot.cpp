@@ -109,10 +109,12 @@ class ScorePlot final : public Plot {
                              sample.is_fault});
     };
     const auto counts =
-        count_alarms(input.predictor, {{}, input.threshold, input.fixed_threshold}, *input.sources,
-                     input.labels, files_in_encoding(input.encoding), visit);
+        count_alarms(input.predictor, *input.sources, files_in_encoding(input.encoding),
+                     {.answers = {{}, input.threshold, input.fixed_threshold},
+                      .labels = input.labels,
+                      .visit = visit});
     if (!counts) return counts.error();
-    counts_ = *counts;
+    counts_ = counts->front();
     for (ScoredLog& log : logs) logs_.push_back(std::move(log));
     return {};
   }

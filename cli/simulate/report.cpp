@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/simulate/backtest_text.hpp"
 #include "cli/simulate/simulate_comparison.hpp"
 #include "coordinator/console/board_table.hpp"
 #include "coordinator/console/progress.hpp"
@@ -9,12 +10,15 @@
 #include "coordinator/control/json_fields.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/json.hpp"
+#include "core/input/periods/log_times.hpp"
 
 namespace signet {
 
 namespace {
 
 std::string result_file(const SimulateReport& r) {
+  if (r.backtest && r.is_of_later_rows())
+    return "each board's own model on its rows from " + log_time_text(r.backtest->from) + " on";
   if (r.trace.quality.is_earlier) return r.files.best ? r.files.best->path : "";
   return r.files.paths.empty() ? "" : r.files.paths.front();
 }
@@ -113,7 +117,8 @@ std::string simulate_table(const SimulateReport& r, Audience audience) {
          table_row("peak memory", peak_memory_text(r)) + table_row("digest", to_hex(t.digest)) +
          model_rows(r, audience) +
          (r.comparison ? comparison_tables(*r.comparison, t)
-                       : board_table(t.adapted, t.quality, measure_for(t.quality, audience)));
+                       : board_table(t.adapted, t.quality, measure_for(t.quality, audience))) +
+         (r.backtest ? backtest_tables(*r.backtest) : "");
 }
 
 std::string simulate_json(const SimulateReport& r, bool rows) {
@@ -151,6 +156,7 @@ std::string simulate_json(const SimulateReport& r, bool rows) {
     json["compare"] = {{"adam_rate", c->adam_rate},
                        {"test", json_compared(c->boards, c->test)},
                        {"held_out", json_compared(c->boards, c->held_out)}};
+  if (r.backtest) json["backtest"] = backtest_json(*r.backtest);
   if (rows) {
     json["rows"] = Json::array();
     for (const TraceRow& row : t.rows) json["rows"].push_back(json_row(row));

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/simulate/backtest.hpp"
 #include "cli/simulate/simulate_export.hpp"
 #include "coordinator/console/quality_rows.hpp"
 #include "core/job/privacy_plan.hpp"
@@ -27,7 +28,10 @@ struct SimulateReport {
   std::optional<FleetComparison> comparison;
   ExportedFiles files;
   std::optional<PrivacyPlan> privacy;
+  std::optional<Backtest> backtest;
 
+  /// True if the result in `trace` is that of a backtest.
+  bool is_of_later_rows() const { return backtest && backtest->boards.empty(); }
   double rounds_per_second() const {
     return seconds > 0 ? static_cast<double>(trace.rounds) / seconds : 0;
   }

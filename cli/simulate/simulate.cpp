@@ -1,7 +1,6 @@
 #include "cli/simulate/simulate.hpp"
 
 #include <algorithm>
-#include <thread>
 #include <utility>
 
 #include "agent/trainer/adaptation.hpp"
@@ -110,7 +109,7 @@ ExitCode tell(const SimulateCommand& command, const SimulateReport& report) {
 
 SimulateOptions options_of(const SimulateCommand& command, Watcher& watcher) {
   SimulateOptions options = command.options;
-  if (options.threads == 0) options.threads = std::max(1U, std::thread::hardware_concurrency());
+  options.threads = command.threads();
   options.progress = [&watcher](const TraceRow& row) { watcher.show(row); };
   options.warn = [&watcher](const std::string& text) { watcher.warn(text); };
   return options;
@@ -128,8 +127,8 @@ Result<GivenModel> read_start(const SimulateCommand& command, const Job& job,
 }
 
 bool needs_data_afterwards(const SimulateCommand& command, const Job& job) {
-  return !command.trainer &&
-         (command.compare || command.export_path || command.plot_path || job.training.adapt);
+  return !command.trainer && (command.compare || command.export_path || command.plot_path ||
+                              command.test_from || job.training.adapt);
 }
 
 void note_boards_that_cannot_adapt(const Job& job, const ReadyFleet& fleet) {
@@ -195,7 +194,14 @@ ExitCode finish_run(const SimulateCommand& command, const Job& job, const Simula
   if (command.export_path) written = export_models(*command.export_path, job, fleet, report.trace);
   if (written) report.files = *written;
   Status plotted;
-  if (command.plot_path) plotted = plot_simulation(command, job, report.trace, fleet, data);
+  if (command.test_from) {
+    auto backtest = run_backtest(command, job, fleet, data.paths, report.trace);
+    if (!backtest) return end_with(ExitCode::Data, backtest.error());
+    report.backtest = *std::move(backtest);
+    report.held_out = report.held_out && !report.is_of_later_rows();
+  } else if (command.plot_path) {
+    plotted = plot_simulation(command, job, report.trace, fleet, data);
+  }
   if (command.compare && !fleet.boards.empty())
     if (auto added = add_comparison(job, options, fleet, std::move(data.test), report); !added)
       return end_with(ExitCode::Data, added.error());
@@ -271,11 +277,12 @@ Status check_judging(const SimulateCommand& command, const Job& job, bool has_te
                                  ? "give --test"
                                  : "give --test, or set evaluate.holdout = 0.1 in the job";
   if (command.compare) return Error{ErrorKind::Missing, "--compare needs test data: " + remedy};
-  if (command.plot_path && job.model.loss != LossKind::Reconstruction)
+  if (command.plot_path && !command.test_from && job.model.loss != LossKind::Reconstruction)
     return Error{ErrorKind::Missing, "--plot needs test data: " + remedy};
   if (stops_by_result(job))
     return Error{ErrorKind::Mismatch,
                  "stop.target_accuracy and stop.patience need test data: " + remedy};
+  if (command.test_from) return {};
   log_info("the model's quality is not measured, because there are no test data; {}", remedy);
   return {};
 }
@@ -405,7 +412,8 @@ ExitCode run_simulate(const SimulateCommand& command) {
   if (command.trainer)
     return end_with(ExitCode::Usage,
                     {ErrorKind::Mismatch, "--trainer is for a job with model.type = \"external\""});
-  const auto paths = training_paths(command, job);
+  auto paths = training_paths(command, job);
+  if (paths && command.test_from) paths = paths_for_backtest(command, job, *std::move(paths));
   if (!paths) return end_with(ExitCode::Data, paths.error());
   const auto fitted = job_for(command, job, *paths);
   if (!fitted) return end_with(ExitCode::Configuration, about_job(command, fitted.error()));

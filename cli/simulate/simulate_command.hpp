@@ -1,9 +1,12 @@
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
+#include <thread>
 
 #include "coordinator/config/options.hpp"
+#include "core/base/log_time.hpp"
 #include "core/job/job.hpp"
 #include "simulation/simulate.hpp"
 
@@ -15,6 +18,7 @@ struct SimulateCommand {
   std::optional<std::string> data_path;  ///< none: see data_folder() in simulate_data.hpp
   std::optional<std::string> boards_folder, test_path, export_path, plot_path;
   std::string encoding;  ///< for DataFiles::encoding
+  std::optional<LogTime> test_from;
   bool compare = false;
   JobOverrides overrides;  ///< override the job file
   std::string method = "vote";
@@ -26,6 +30,11 @@ struct SimulateCommand {
   std::optional<std::string> json_file;
   bool rows = false;  ///< include each round in the JSON file
   Progress progress = Progress::Auto;
+
+  std::size_t threads() const {
+    return options.threads > 0 ? options.threads
+                               : std::max(1U, std::thread::hardware_concurrency());
+  }
 };
 
 }  // namespace signet

@@ -67,8 +67,8 @@ Status check_exists(const char* option, const std::string& path) {
 
 Result<Dataset> load_training(const SimulateCommand& command, const Job& job,
                               const BoardPath& board, bool describes) {
-  auto data = load_dataset(training_data_spec(job), board.path, Part::Train,
-                           files_in_encoding(command.encoding));
+  auto data =
+      load_dataset(training_data_spec(job), board.path, Part::Train, training_files(command));
   if (!data) return data;
   const std::string who = board.name.empty() ? "" : board.name + ": ";
   if (describes) {
@@ -109,6 +109,12 @@ Result<std::optional<T>> read_test(const SimulateCommand& command, const std::st
 }
 
 }  // namespace simulate_data_detail
+
+DataFiles training_files(const SimulateCommand& command) {
+  DataFiles files = files_in_encoding(command.encoding);
+  files.end = command.test_from;
+  return files;
+}
 
 Result<std::vector<BoardPath>> find_boards(const std::string& folder, const std::string& format,
                                            const std::optional<std::string>& test,
@@ -203,7 +209,7 @@ Result<std::vector<BoardPath>> training_paths(const SimulateCommand& command, co
 Result<FleetSizes> measure_fleet(const SimulateCommand& command, const Job& job,
                                  const std::vector<BoardPath>& paths) {
   const auto measure = [&](const std::string& path, Part part) {
-    return measure_data(job.data, path, files_in_encoding(command.encoding), part);
+    return measure_data(job.data, path, training_files(command), part);
   };
   FleetSizes sizes;
   for (const BoardPath& board : paths) {
@@ -222,11 +228,15 @@ Error error_without_faults(const SimulateCommand& command, const Job& job,
                            const std::vector<BoardPath>& paths, const FleetSizes& sizes) {
   bool has_marks = false;
   for (std::size_t i = 0; i < paths.size(); ++i)
-    for (const std::string& remark : unused_marks(job.data, paths[i].path, sizes.boards.at(i),
-                                                  files_in_encoding(command.encoding))) {
+    for (const std::string& remark :
+         unused_marks(job.data, paths[i].path, sizes.boards.at(i), training_files(command))) {
       log_warning("{}", remark);
       has_marks = true;
     }
+  if (command.test_from)
+    return make_error(ErrorKind::Mismatch,
+                      "no fault is marked before --test-from, so there is nothing to learn",
+                      "choose a date after the first marked fault");
   if (has_marks)
     return make_error(ErrorKind::Mismatch,
                       "no marked fault can be used, so there is nothing to learn",
@@ -244,7 +254,7 @@ Result<SimulationData> load_simulation_data(const SimulateCommand& command, cons
   if (!boards) return boards.error();
   auto test = simulate_data_detail::read_test<Dataset>(
       command, paths.front().path, [&](const std::string& path, Part part) {
-        auto data = load_dataset(job.data, path, part, files_in_encoding(command.encoding));
+        auto data = load_dataset(job.data, path, part, training_files(command));
         if (data)
           for (const std::string& line : reservations(data->notes()))
             log_warning("test data: {}", line);

@@ -16,9 +16,13 @@ namespace signet {
 /// A file or folder with training data.
 struct BoardPath {
   std::string name, path;
+  std::uint64_t later_rows = 0;  ///< see paths_for_backtest()
 
   bool operator==(const BoardPath&) const = default;
 };
+
+/// The files of this machine, as the training may see them.
+DataFiles training_files(const SimulateCommand& command);
 
 /// The boards in the folder of --boards: each file or folder, except hidden ones and `test`. If
 /// some files have an ending of the format, the other files are left out, with a line in `remarks`.

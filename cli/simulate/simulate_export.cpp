@@ -125,6 +125,22 @@ class Exporter {
     return written_;
   }
 
+  TrainedModel model_of(std::size_t i) const {
+    const bool takes_best =
+        trace_.best && trace_.quality.is_earlier && trace_.outcome == ModelOutcome::Useful;
+    ModelCard card = card_of(takes_best ? *trace_.best : final_);
+    card.scales_on_boards = card.levels_on_boards = card.shared_layers_only = false;
+    add_data(boards_[i].normalisation, card);
+    const auto x = takes_best ? trace_.best->parameters : trace_.model.parameters_of(i);
+    const Dataset& data = *boards_[i].data;
+    TrainedModel shared = own_model(std::move(card), {x.begin(), x.end()}, &data);
+    if (!job_.training.adapt || !check_adaptation(job_, data)) return shared;
+    auto adapted = adapted_model(job_, shared, data);
+    if (adapted) return *std::move(adapted);
+    log_warning("{} keeps the shared model: {}", boards_[i].name, adapted.error().message);
+    return shared;
+  }
+
  private:
   ModelCard card_of(const ExportedModel& model) const {
     return shared_card(job_, run_, model, trace_.model.normalisation);
@@ -147,23 +163,11 @@ class Exporter {
   }
 
   Status write_board(std::size_t i) {
-    const bool takes_best =
-        trace_.best && trace_.quality.is_earlier && trace_.outcome == ModelOutcome::Useful;
-    ModelCard card = card_of(takes_best ? *trace_.best : final_);
-    card.scales_on_boards = card.levels_on_boards = card.shared_layers_only = false;
-    add_data(boards_[i].normalisation, card);
     const ModelFiles files(board_path(path_, boards_[i].name), {.onnx = onnx_});
     list(files, onnx_);
     for (const std::string& path : {files.path(), files.onnx_path()})
       written_.board_of_path[path] = boards_[i].name;
-    const auto x = takes_best ? trace_.best->parameters : trace_.model.parameters_of(i);
-    const Dataset& data = *boards_[i].data;
-    const TrainedModel shared = own_model(std::move(card), {x.begin(), x.end()}, &data);
-    if (!job_.training.adapt || !check_adaptation(job_, data)) return files.write(shared, {});
-    const auto adapted = adapted_model(job_, shared, data);
-    if (!adapted)
-      log_warning("{} keeps the shared model: {}", boards_[i].name, adapted.error().message);
-    return files.write(adapted ? *adapted : shared, {});
+    return files.write(model_of(i), {});
   }
 
   const Job& job_;
@@ -185,6 +189,11 @@ Status check_export(const std::string& path, const Job& job) {
     return Error{ErrorKind::Mismatch,
                  "--export: an external model cannot be written as .onnx; use .safetensors"};
   return check_writable(simulate_export_detail::model_path(path));
+}
+
+TrainedModel model_of_board(const Job& job, const ReadyFleet& fleet, const Trace& trace,
+                            std::size_t board) {
+  return simulate_export_detail::Exporter("model", job, fleet, trace).model_of(board);
 }
 
 Result<ExportedFiles> export_models(const std::string& path, const Job& job,

@@ -7,6 +7,7 @@
 
 #include "core/base/result.hpp"
 #include "core/job/job.hpp"
+#include "core/model/file/trained_model.hpp"
 #include "simulation/boards.hpp"
 #include "simulation/trace.hpp"
 
@@ -20,6 +21,10 @@ struct ExportedFiles {
 
 /// Fails if export_models() could not write to `path`, or the job's model not as ONNX.
 Status check_export(const std::string& path, const Job& job);
+
+/// The model that a board of the fleet would use.
+TrainedModel model_of_board(const Job& job, const ReadyFleet& fleet, const Trace& trace,
+                            std::size_t board);
 
 /// Writes the final and the best model of a simulation as a coordinator does. `path` is
 /// NAME.safetensors, or NAME.onnx for both files. Ranges of inputs and the errors of normal samples

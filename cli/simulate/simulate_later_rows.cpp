@@ -5,7 +5,6 @@
 
 #include "coordinator/model/given_model.hpp"
 #include "core/base/error.hpp"
-#include "core/platform/files/data_files.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/alarms/fault_search.hpp"
@@ -65,7 +64,7 @@ Status leave_out_rows_near_alarms(const SimulateCommand& command, const Job& job
     Dataset rest = *board.data;
     const Status kept = simulate_later_rows_detail::keep_training_rows(
         job, finished_model(start->card, start->parameters, nullptr), period->second, path,
-        files_in_encoding(command.encoding), rest);
+        training_files(command), rest);
     if (!kept) return with_prefix("model.start: board " + board.name + ": ", kept.error());
     if (const std::uint32_t percent = rest.notes().left_out_percent; percent > 0)
       log_info(

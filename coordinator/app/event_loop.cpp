@@ -30,7 +30,8 @@ EventLoop::EventLoop(Service& service, RunSource& source, const StopSignals& sig
             steady_now()),
       view_(life_, service.operators().fleet(), service.options().serve, service.started()),
       port_(service.transport(), service.operators().fleet(), service.connections(),
-            service.models(), [this](const CoordinatorEvent& event) { dispatch(event); }) {
+            service.models(), service.upkeep(),
+            [this](const CoordinatorEvent& event) { dispatch(event); }) {
   const auto complete = [this](StatusAnswer& status) { complete_status(status); };
   service.operators().set_handlers({[&source](const RunOrder& order) { return source.obey(order); },
                                     [this](const CoordinatorEvent& event) { dispatch(event); },
@@ -60,6 +61,7 @@ void EventLoop::turn() {
   const Instant now = steady_now();
   look_at_connections(now);
   service_.models().close_reviews(now);
+  service_.upkeep().turn(now, life_.task().has_value());
   life_.tick(now);
   advance();
   follow_download(now);
@@ -91,7 +93,9 @@ void EventLoop::wait() {
 void EventLoop::look_for_sleep() {
   const std::int64_t now = unix_time();
   const Duration passed = std::chrono::seconds(now - std::exchange(turned_at_, now));
-  if (passed > Lifecycle::kTickMax) life_.wake(steady_now(), passed);
+  if (passed <= Lifecycle::kTickMax) return;
+  life_.wake(steady_now(), passed);
+  service_.upkeep().wake(steady_now());
 }
 
 void EventLoop::look_at_signals() {
@@ -114,6 +118,7 @@ void EventLoop::look_at_connections(Instant now) {
 void EventLoop::dispatch(const CoordinatorEvent& event) {
   const bool is_for_run = life_.receive(steady_now(), event);
   service_.models().note(event);
+  service_.upkeep().note(event);
   if (is_for_run) training_->step(event);
   advance();
 }

@@ -407,6 +407,8 @@ std::optional<Failure> open_service(Service& service, const RunFolders& folders)
     log_warning("{}", reserved.error().message);
   if (auto loaded = service.models().keep_in(service.folder()); !loaded)
     return Failure{ExitCode::State, loaded.error()};
+  if (auto loaded = service.upkeep().keep_in(service.folder(), steady_now()); !loaded)
+    return Failure{ExitCode::State, loaded.error()};
   return std::nullopt;
 }
 

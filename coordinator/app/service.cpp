@@ -99,7 +99,8 @@ std::optional<Failure> Service::open_ports(std::size_t dimension) {
   transport_ = std::move(*transport);
   Registrar* registrar = fleet_ ? fleet_->registrar.get() : nullptr;
   models_.emplace(*transport_, registrar != nullptr ? &registrar->fleet() : nullptr, connections_);
-  operators_.emplace(*transport_, registrar, *models_);
+  upkeep_.emplace(*transport_, connections_, *models_, steady_now());
+  operators_.emplace(*transport_, registrar, *models_, *upkeep_);
   if (!fleet_) warn_of_plain_network(config_);
   return std::nullopt;
 }
@@ -119,6 +120,7 @@ void Service::open_page() {
   page_->feed->set_models(
       [this] { return operators_->models("", kAgentsMax, steady_now()).boards; });
   page_->feed->set_alarms([this] { return models_->alarm_sources(steady_now()); });
+  page_->feed->set_upgrades([this] { return upkeep_->upgrades(); });
   const auto addresses = operators_->addresses_for_boards();
   page_->feed->set_address(addresses.empty() ? transport_->agent_endpoint() : addresses.front());
 }
@@ -192,6 +194,7 @@ Result<std::unique_ptr<Training>> Service::open_training(Run& run) {
 void Service::close(bool over) {
   if (notifier_) notifier_->close();
   if (models_) std::ignore = models_->save_reports(steady_now(), true);
+  if (upkeep_) std::ignore = upkeep_->save(steady_now(), true);
   if (mqtt_) mqtt_->close(over);
   if (page_ && over) page_->wait_for_viewers();
 }

@@ -42,6 +42,7 @@ class Service {
   CoordinatorTransport& transport() { return *transport_; }
   Operators& operators() { return *operators_; }
   ModelServer& models() { return *models_; }
+  UpkeepServer& upkeep() { return *upkeep_; }
   Notifier* notifier() const { return notifier_.get(); }
   OpenedPage* page() const { return page_.get(); }
   PageFeed* feed() const { return page_ ? page_->feed.get() : nullptr; }
@@ -70,6 +71,7 @@ class Service {
   Connections connections_;
   std::unique_ptr<Notifier> notifier_;
   std::optional<ModelServer> models_;
+  std::optional<UpkeepServer> upkeep_;
   std::optional<Operators> operators_;
   SharedRuns runs_;
   std::unique_ptr<OpenedPage> page_;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <concepts>
-#include <type_traits>
 #include <utility>
 
 #include "coordinator/control/envelope.hpp"
@@ -15,11 +13,6 @@
 #include "core/input/periods/new_line.hpp"
 
 namespace signet {
-namespace alarm_protocol_detail {
-
-/// `Value` is `Kind`, with or without const.
-template <typename Value, typename Kind>
-concept Is = std::same_as<std::remove_const_t<Value>, Kind>;
 
 void each_field(Is<AlarmsQuestion> auto& q, auto&& visit) {
   visit.later("board", q.board);
@@ -42,11 +35,32 @@ void each_field(Is<MarkOrder> auto& order, auto&& visit) {
   visit.later("withdraw", order.withdraws);
 }
 
+void each_field(Is<MarkImport> auto& import, auto&& visit) {
+  visit("marks", import.marks);
+}
+
+void each_field(Is<ImportAnswer> auto& answer, auto&& visit) {
+  visit("added", answer.added);
+}
+
 void each_field(Is<AlarmSilence> auto& silence, auto&& visit) {
   visit("cause", silence.cause);
   visit("job", silence.job);
   visit("reason", silence.reason);
   visit.later("remedy", silence.remedy);
+}
+
+void each_field(Is<ReadingsAnswer> auto& readings, auto&& visit) {
+  visit("usual", readings.usual);
+  visit("mean", readings.mean);
+  visit("before", readings.before);
+  visit("during", readings.during);
+}
+
+void each_field(Is<CauseAnswer> auto& cause, auto&& visit) {
+  visit("column", cause.column);
+  visit("direction", cause.direction);
+  visit("readings", cause.readings);
 }
 
 void each_field(Is<AlarmAnswer> auto& a, auto&& visit) {
@@ -67,6 +81,7 @@ void each_field(Is<AlarmAnswer> auto& a, auto&& visit) {
   visit.later("leave_out", a.leave_out);
   visit.later("confirms_as", a.confirms_as);
   visit.later("refusal", a.refusal);
+  visit.later("causes", a.causes);
 }
 
 void each_field(Is<BoardAlarmsAnswer> auto& board, auto&& visit) {
@@ -79,6 +94,13 @@ void each_field(Is<BoardAlarmsAnswer> auto& board, auto&& visit) {
   visit("hours", board.hours);
   visit.later("older", board.older);
   visit.later("leave_out", board.leave_out);
+  visit("silences", board.silences);
+  visit("alarms", board.alarms);
+}
+
+void each_field(Is<AlarmsAnswer> auto& answer, auto&& visit) {
+  visit("boards", answer.boards);
+  visit("more", answer.more);
 }
 
 void each_field(Is<MarkAnswer> auto& mark, auto&& visit) {
@@ -90,9 +112,11 @@ void each_field(Is<MarkAnswer> auto& mark, auto&& visit) {
   visit("withdrawn", mark.withdrawn);
   visit("state", mark.state);
   visit("reason", mark.reason);
+  visit.if_any("group_column", mark.group_column);
 }
 
 void each_field(Is<MarksAnswer> auto& answer, auto&& visit) {
+  visit("marks", answer.marks);
   visit("incomplete", answer.incomplete);
   visit("connected", answer.connected);
   visit.later("damaged_file", answer.damaged_file);
@@ -107,52 +131,24 @@ void each_field(Is<NotifyAnswer> auto& answer, auto&& visit) {
   visit("problem", answer.problem);
 }
 
-template <typename Value>
-Json object_of(const Value& value, Json json = Json::object()) {
-  each_field(value, FieldWriter{json});
-  return json;
-}
-
-template <typename Value>
-Json array_of(const std::vector<Value>& values) {
-  Json list = Json::array();
-  for (const Value& value : values) list.push_back(object_of(value));
-  return list;
-}
-
-/// Returns the first wrong key, or "".
-template <typename Value>
-std::string read_object(const Json& json, Value& value) {
-  FieldReader reader{json, ""};
-  each_field(value, reader);
-  return reader.wrong;
-}
-
-template <typename Value>
-bool read_array(const Json& object, const char* key, std::vector<Value>& values) {
-  const auto list = object.find(key);
-  return list != object.end() && list->is_array() &&
-         std::ranges::all_of(*list, [&](const Json& one) {
-           return read_object(one, values.emplace_back()).empty();
-         });
-}
+namespace {
 
 template <typename Request>
-Result<AlarmRequest> read_request_of(const Json& json) {
-  Request request;
-  if (const std::string wrong = read_object(json, request); !wrong.empty())
-    return Error{ErrorKind::Malformed, "\"" + wrong + "\" is missing or wrong"};
+Result<AlarmRequest> read_alarm_request_of(const Json& json) {
+  auto request = read_question<Request>(json);
+  if (!request) return request.error();
   if constexpr (std::same_as<Request, AlarmsQuestion>)
-    if (request.days < 1 || request.days > AlarmDesk::kKeptDays)
+    if (request->days < 1 || request->days > AlarmDesk::kKeptDays)
       return Error{ErrorKind::Malformed, "\"days\" must be from 1 to 30"};
-  return AlarmRequest{std::move(request)};
+  if constexpr (std::same_as<Request, MarkImport>)
+    if (request->marks.empty() || std::ranges::any_of(request->marks, [&](const MarkOrder& mark) {
+          return mark.withdraws || mark.board != request->marks.front().board;
+        }))
+      return Error{ErrorKind::Malformed, "\"marks\" must have new marks for one board"};
+  return AlarmRequest{*std::move(request)};
 }
 
-Json marks_object(const MarksAnswer& answer) {
-  return object_of(answer, Json{{"marks", array_of(answer.marks)}});
-}
-
-}  // namespace alarm_protocol_detail
+}  // namespace
 
 Result<Mark> mark_of(const MarkOrder& order) {
   NewLine typed{order.from, order.to, order.label};
@@ -185,87 +181,68 @@ Result<Mark> mark_of(const MarkOrder& order) {
 }
 
 std::string alarm_request_text(const AlarmRequest& request) {
-  constexpr std::array kAsks{"alarms", "marks", "label", "notify"};
+  constexpr std::array kAsks{"alarms", "marks", "label", "notify", "import"};
   const Json head{{"version", kControlProtocol}, {"ask", kAsks.at(request.index())}};
-  return print_json(std::visit(
-      [&head](const auto& one) { return alarm_protocol_detail::object_of(one, head); }, request));
+  if (const auto* import = std::get_if<MarkImport>(&request))
+    return print_json(head) + '\0' + print_json(object_of(*import));
+  return print_json(std::visit([&head](const auto& one) { return object_of(one, head); }, request));
 }
 
 std::optional<Result<AlarmRequest>> read_alarm_request(std::string_view question) {
-  using alarm_protocol_detail::read_request_of;
-  const auto opened = open_question(question);
+  const std::size_t end = std::min(question.find('\0'), question.size());
+  const auto opened = open_question(question.substr(0, end));
   if (!opened) return std::nullopt;
   const auto& [ask, json] = *opened;
-  if (ask == "alarms") return read_request_of<AlarmsQuestion>(json);
-  if (ask == "marks") return read_request_of<MarksQuestion>(json);
-  if (ask == "label") return read_request_of<MarkOrder>(json);
-  if (ask == "notify") return read_request_of<NotifyQuestion>(json);
+  if (ask == "import")
+    return read_alarm_request_of<MarkImport>(
+        parse_json(question.substr(std::min(end + 1, question.size()))));
+  if (ask == "alarms") return read_alarm_request_of<AlarmsQuestion>(json);
+  if (ask == "marks") return read_alarm_request_of<MarksQuestion>(json);
+  if (ask == "label") return read_alarm_request_of<MarkOrder>(json);
+  if (ask == "notify") return read_alarm_request_of<NotifyQuestion>(json);
   return std::nullopt;
 }
 
 Json board_alarms_json(const BoardAlarmsAnswer& board) {
-  using namespace alarm_protocol_detail;
-  Json json = object_of(board);
-  json["silences"] = array_of(board.silences);
-  json["alarms"] = array_of(board.alarms);
-  return json;
+  return object_of(board);
 }
 
 std::string alarms_answer(const AlarmsAnswer& answer) {
-  Json boards = Json::array();
-  for (const BoardAlarmsAnswer& board : answer.boards) boards.push_back(board_alarms_json(board));
-  return enveloped("answer", Json{{"boards", std::move(boards)}, {"more", answer.more}});
+  return enveloped("answer", object_of(answer));
 }
 
 Result<AlarmsAnswer> read_alarms(std::string_view answer) {
-  using namespace alarm_protocol_detail;
-  const auto json = open_answer(answer);
-  if (!json) return json.error();
-  AlarmsAnswer alarms;
-  FieldReader reader{*json, ""};
-  reader("more", alarms.more);
-  const auto boards = json->find("boards");
-  if (!reader.wrong.empty() || boards == json->end() || !boards->is_array() ||
-      (alarms.more && boards->empty()))
-    return no_answer(R"("boards" or "more" is missing or wrong)");
-  for (const Json& one : *boards) {
-    BoardAlarmsAnswer& board = alarms.boards.emplace_back();
-    if (!read_object(one, board).empty() || !read_array(one, "silences", board.silences) ||
-        !read_array(one, "alarms", board.alarms))
-      return no_answer("a board is wrong");
-  }
+  auto alarms = read_answer<AlarmsAnswer>(answer);
+  if (alarms && alarms->more && alarms->boards.empty()) return no_answer(R"("boards" is empty)");
   return alarms;
 }
 
 std::string marks_answer(const MarksAnswer& answer) {
-  return enveloped("answer", alarm_protocol_detail::marks_object(answer));
+  return enveloped("answer", object_of(answer));
 }
 
 Result<MarksAnswer> read_marks_answer(std::string_view answer) {
-  using namespace alarm_protocol_detail;
-  const auto json = open_answer(answer);
-  if (!json) return json.error();
-  MarksAnswer marks;
-  if (!read_object(*json, marks).empty() || !read_array(*json, "marks", marks.marks))
-    return no_answer("a mark is wrong");
-  return marks;
+  return read_answer<MarksAnswer>(answer);
+}
+
+std::string import_answer(const ImportAnswer& answer) {
+  return enveloped("answer", object_of(answer));
+}
+
+Result<ImportAnswer> read_import_answer(std::string_view answer) {
+  return read_answer<ImportAnswer>(answer);
 }
 
 std::string notify_answer(const NotifyAnswer& answer) {
-  return enveloped("answer", alarm_protocol_detail::object_of(answer));
+  return enveloped("answer", object_of(answer));
 }
 
 Result<NotifyAnswer> read_notify_answer(std::string_view answer) {
-  const auto json = open_answer(answer);
-  if (!json) return json.error();
-  NotifyAnswer state;
-  if (const std::string wrong = alarm_protocol_detail::read_object(*json, state); !wrong.empty())
-    return no_answer("\"" + wrong + "\" is missing or wrong");
-  return state;
+  return read_answer<NotifyAnswer>(answer);
 }
 
 std::string marks_json(const MarksAnswer& answer) {
-  return print_json(alarm_protocol_detail::marks_object(answer), 2) + "\n";
+  return print_json(object_of(answer), 2) + "\n";
 }
 
 }  // namespace signet

@@ -4,6 +4,7 @@
 //   {"version": 1, "ask": "label", "board": "east", "from": "2026-03-04 14:05", "to": "",
 //    "class": "clog", "group": "", "job": "", "withdraw": false}              answered with {}
 //   {"version": 1, "ask": "notify", "trial": true}
+//   {"version": 1, "ask": "import"}, a zero byte, and {"marks": [objects as for "label"]}
 #pragma once
 
 #include <optional>
@@ -11,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "coordinator/control/alarm_answers.hpp"
 #include "core/base/json.hpp"
@@ -31,6 +33,15 @@ struct MarkOrder {
 /// Fails like checked_line(), and with Malformed for a name that no message can hold.
 Result<Mark> mark_of(const MarkOrder& order);
 
+/// Makes all of these marks or none. Those that the board's list has already are passed over.
+struct MarkImport {
+  std::vector<MarkOrder> marks = {};
+};
+
+struct ImportAnswer {
+  std::uint64_t added = 0;
+};
+
 struct NotifyQuestion {
   bool sends_trial = false;
 };
@@ -40,7 +51,8 @@ struct NotifyAnswer {
   std::string problem = {};  ///< why the last attempt has failed
 };
 
-using AlarmRequest = std::variant<AlarmsQuestion, MarksQuestion, MarkOrder, NotifyQuestion>;
+using AlarmRequest =
+    std::variant<AlarmsQuestion, MarksQuestion, MarkOrder, NotifyQuestion, MarkImport>;
 
 std::string alarm_request_text(const AlarmRequest& request);
 /// Returns nothing if the text is no such request. Fails with Malformed if it is invalid.
@@ -48,10 +60,12 @@ std::optional<Result<AlarmRequest>> read_alarm_request(std::string_view question
 
 std::string alarms_answer(const AlarmsAnswer& answer);
 std::string marks_answer(const MarksAnswer& answer);
+std::string import_answer(const ImportAnswer& answer);
 std::string notify_answer(const NotifyAnswer& answer);
 // For clients. They fail like read_status().
 Result<AlarmsAnswer> read_alarms(std::string_view answer);
 Result<MarksAnswer> read_marks_answer(std::string_view answer);
+Result<ImportAnswer> read_import_answer(std::string_view answer);
 Result<NotifyAnswer> read_notify_answer(std::string_view answer);
 
 /// An element of "boards".

@@ -48,8 +48,8 @@ std::optional<AlarmSilence> silence_of(AlarmWatch state, const std::string& job)
                "let the logger write the columns and the formats that the job was trained on"}};
     case AlarmWatch::NoLog:
       return {{"no_log", "its agent finds no usable data to watch", job,
-               "check the logger, the disk with its data, and data.path or data.watch in "
-               "agent.toml"}};
+               "check the logger, the disk with its data, and the path of the job's log, which "
+               "`signet set` or agent.toml gives"}};
     case AlarmWatch::CannotSave:
       return {{"cannot_save", "it cannot save its alarms, so a reboot may lose some", job,
                "free some space on its card, or replace a card that has become read-only"}};

@@ -85,6 +85,7 @@ AgentAnswer answer_of(const Member& m, const RoundMachine& machine, const RoundS
   if (!m.peer().empty()) answer.heard_s = seconds(now - m.last_heard());
   answer.findings.samples = m.data.samples;
   answer.findings.slow_rows = m.data.slow_rows;
+  answer.findings.has_unreadable_times = m.data.has_unreadable_times;
   answer.findings.train_loss = m.statistics.loss();
   answer.votes = m.statistics.votes();
   answer.abstentions = m.statistics.abstentions();

@@ -6,11 +6,11 @@
 #include <optional>
 #include <string>
 
+#include "coordinator/control/migrations.hpp"
 #include "coordinator/control/model_use.hpp"
 #include "coordinator/control/remarks.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/control/saved_quality.hpp"
-#include "coordinator/control/upgrades.hpp"
 #include "core/base/digest.hpp"
 #include "core/job/job.hpp"
 #include "core/job/privacy_plan.hpp"
@@ -116,7 +116,7 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
   answer.agents_known = agents->size();
   const auto saved = store.ending();
   if (!saved) return saved.error();
-  const StoredEnding ending = upgraded_ending(*saved, answer);
+  const StoredEnding ending = migrated_ending(*saved, answer);
   answer.state = saved_state(ending.how);
   answer.ended = ending.how == StoredEnding::How::Open
                      ? "the coordinator was killed, failed, or lost its power"
@@ -137,7 +137,7 @@ Result<StatusAnswer> answer_saved_status(Store& store) {
     const bool offers_best = !answer.best_model.empty() && may_offer_earlier_model(*job);
     answer.offered_model = offers_best ? answer.best_model : answer.model;
   }
-  upgrade_outcome(answer);
+  migrate_outcome(answer);
   return answer;
 }
 

@@ -25,4 +25,24 @@ Error no_answer(const std::string& why);
 /// Denied with the coordinator's error.
 Result<Json> open_answer(std::string_view text);
 
+/// The same for an answer that is one struct.
+template <HasFields Answer>
+Result<Answer> read_answer(std::string_view text) {
+  const auto json = open_answer(text);
+  if (!json) return json.error();
+  Answer answer;
+  if (const std::string wrong = read_object(*json, answer); !wrong.empty())
+    return no_answer("\"" + wrong + "\" is missing or wrong");
+  return answer;
+}
+
+/// Fails with Malformed.
+template <HasFields Question>
+Result<Question> read_question(const Json& json) {
+  Question question;
+  if (const std::string wrong = read_object(json, question); !wrong.empty())
+    return Error{ErrorKind::Malformed, "\"" + wrong + "\" is missing or wrong"};
+  return question;
+}
+
 }  // namespace signet

@@ -1,12 +1,23 @@
 #pragma once
 
+#include <concepts>
+#include <type_traits>
+
 #include "coordinator/control/answers.hpp"
+#include "coordinator/control/model_alarms.hpp"
+#include "coordinator/round/evaluation/class_recall.hpp"
+#include "core/base/mistakes.hpp"
+#include "core/wire/model_messages.hpp"
 
 namespace signet {
 
 // The fields of each answer with their keys, for writing and reading: calls `visit(key, field)`.
 // `Answer` is the struct, const for writing. visit.later() is for fields that the first release
-// does not write.
+// does not write. A struct with a function each_field() can be a field of another one.
+
+/// `Value` is `Kind`, with or without const.
+template <typename Value, typename Kind>
+concept Is = std::same_as<std::remove_const_t<Value>, Kind>;
 
 template <typename Answer, typename Visit>
 void each_finding_field(Answer& a, Visit&& visit) {
@@ -114,8 +125,7 @@ void each_status_field(Answer& a, Visit&& visit) {
   each_traffic_field(a.traffic, visit);
 }
 
-template <typename Answer, typename Visit>
-void each_recall_field(Answer& a, Visit&& visit) {
+void each_field(Is<ClassRecall> auto& a, auto&& visit) {
   visit("name", a.name);
   visit("recall", a.recall);
   visit("boards", a.boards);
@@ -123,16 +133,14 @@ void each_recall_field(Answer& a, Visit&& visit) {
   visit.later("held_out_boards", a.held_out_boards);
 }
 
-template <typename Answer, typename Visit>
-void each_alarm_count_field(Answer& a, Visit&& visit) {
+void each_field(Is<AlarmCount> auto& a, auto&& visit) {
   visit("name", a.name);
   visit("days", a.days);
   visit("newest_age_days", a.newest_age_days);
   visit.later("count", a.count);
 }
 
-template <typename Answer, typename Visit>
-void each_health_field(Answer& a, Visit&& visit) {
+void each_field(Is<JobHealth> auto& a, auto&& visit) {
   visit("name", a.name);
   visit("healthy", a.healthy);
   visit("text", a.text);
@@ -150,8 +158,7 @@ void each_health_field(Answer& a, Visit&& visit) {
   visit.later("losses", a.losses);
 }
 
-template <typename Answer, typename Visit>
-void each_problem_field(Answer& a, Visit&& visit) {
+void each_field(Is<JobProblem> auto& a, auto&& visit) {
   visit("problem", a.kind);
   visit("text", a.text);
   visit("boards", a.boards);
@@ -160,8 +167,7 @@ void each_problem_field(Answer& a, Visit&& visit) {
   visit.later("command", a.command);
 }
 
-template <typename Answer, typename Visit>
-void each_quality_field(Answer& a, Visit&& visit) {
+void each_field(Is<Quality> auto& a, auto&& visit) {
   // Not "round": scripts search the text of the status for that key.
   visit("evaluated_round", a.round);
   visit("accuracy", a.score.accuracy);
@@ -205,24 +211,21 @@ void each_quality_field(Answer& a, Visit&& visit) {
   each_finding_field(a, visit);
 }
 
-template <typename Answer, typename Visit>
-void each_rare_class_field(Answer& a, Visit&& visit) {
+void each_field(Is<RareClass> auto& a, auto&& visit) {
   visit("name", a.name);
   visit("samples", a.samples);
   visit("recall", a.recall);
   visit("precision", a.precision);
 }
 
-template <typename Answer, typename Visit>
-void each_class_field(Answer& a, Visit&& visit) {
+void each_field(Is<ClassAnswer> auto& a, auto&& visit) {
   visit("name", a.name);
   visit("samples", a.samples);
   visit("accuracy", a.accuracy);
   visit("taken_for", a.taken_for);
 }
 
-template <typename Answer, typename Visit>
-void each_difference_field(Answer& a, Visit&& visit) {
+void each_field(Is<ColumnDifference> auto& a, auto&& visit) {
   visit("board", a.board);
   visit("column", a.column);
   visit("mean", a.mean);
@@ -268,8 +271,7 @@ void each_agent_field(Answer& a, Visit&& visit) {
   each_board_finding(a.findings, visit);
 }
 
-template <typename Answer, typename Visit>
-void each_board_result_field(Answer& a, Visit&& visit) {
+void each_field(Is<BoardResult> auto& a, auto&& visit) {
   visit("name", a.name);
   visit("holdout_samples", a.holdout_samples);
   visit("accuracy", a.score.accuracy);
@@ -282,6 +284,26 @@ void each_board_result_field(Answer& a, Visit&& visit) {
   visit.later("mismatch", a.mismatch);
   each_adapted_field(a, visit);
   each_board_finding(a.findings, visit);
+}
+
+void each_field(Is<BoardFindings> auto& findings, auto&& visit) {
+  each_board_finding(findings, visit);
+}
+
+void each_field(Is<ClassMistakes> auto& a, auto&& visit) {
+  visit("samples", a.samples);
+  visit("wrong", a.wrong);
+}
+
+void each_field(Is<AlarmReport> auto& a, auto&& visit) {
+  visit("left_out_percent", a.left_out_percent);
+  visit.later("unanswered_in_1000", a.unanswered_in_1000);
+}
+
+void each_field(Is<ModelAlarms> auto& a, auto&& visit) {
+  visit("left_out_percent", a.left_out_percent);
+  visit("classes", a.classes);
+  visit.later("unanswered_in_1000", a.unanswered_in_1000);
 }
 
 }  // namespace signet

@@ -83,6 +83,7 @@ std::vector<JobProblem> problems_of_job(const HealthFacts& facts, const std::str
                         "Free some space on the coordinator's disk, and check that its folder can "
                         "be written. It tries again by itself."});
   if (!facts.notify_problem.empty()) problems.push_back(problem_of_notify(facts.notify_problem));
+  if (facts.failed_upgrade) problems.push_back(*facts.failed_upgrade);
   const std::string open_run = open_run_of(facts, name, waiting);
   const JobSchedule schedule = facts.deployments.schedule(name);
   if (schedule.is_overdue(facts.time) && open_run.empty() && !rollback.suspends_age())

@@ -9,53 +9,64 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/control/answers.hpp"
 #include "coordinator/control/fields.hpp"
-#include "coordinator/control/model_alarms.hpp"
-#include "coordinator/round/evaluation/class_recall.hpp"
 #include "core/base/json.hpp"
-#include "core/base/mistakes.hpp"
-#include "core/wire/model_messages.hpp"
 
 namespace signet {
 
-// These are objects in the answer's own; their fields are written and read below.
-Json to_json_value(const std::vector<ClassAnswer>& classes);
-bool from_json_value(const Json& json, ClassAnswer& value);
-Json to_json_value(const std::vector<RareClass>& classes);
-bool from_json_value(const Json& json, RareClass& value);
-Json to_json_value(const std::vector<ColumnDifference>& differences);
-bool from_json_value(const Json& json, ColumnDifference& value);
-Json to_json_value(const std::vector<BoardResult>& boards);
-bool from_json_value(const Json& json, BoardResult& value);
-Json to_json_value(const std::vector<JobHealth>& jobs);
-bool from_json_value(const Json& json, JobHealth& value);
-Json to_json_value(const std::vector<JobProblem>& problems);
-bool from_json_value(const Json& json, JobProblem& value);
-Json to_json_value(const std::vector<ClassRecall>& classes);
-bool from_json_value(const Json& json, ClassRecall& value);
-Json to_json_value(const std::vector<ClassMistakes>& classes);
-bool from_json_value(const Json& json, ClassMistakes& value);
-Json to_json_value(const Quality& quality);
-bool from_json_value(const Json& json, Quality& value);
-Json to_json_value(const std::optional<AlarmReport>& report);
-bool from_json_value(const Json& json, AlarmReport& value);
-Json to_json_value(const std::optional<ModelAlarms>& alarms);
-bool from_json_value(const Json& json, ModelAlarms& value);
-bool from_json_value(const Json& json, AlarmCount& value);
+struct FieldWriter;
+struct FieldReader;
 
-/// null if unknown.
+/// A struct whose fields each_field() lists.
+template <typename T>
+concept HasFields = requires(T& value, FieldReader& visit) { each_field(value, visit); };
+
+/// Adds the fields of `value` to an object.
+template <HasFields T>
+Json object_of(const T& value, Json object = Json::object());
+/// Returns the first key that is missing or has another type; "" if there is none.
+template <HasFields T>
+std::string read_object(const Json& object, T& value);
+
+// Values that are unknown become null.
+
+Json to_json_value(const JobProblem& problem);
+Json to_json_value(const Quality& quality);
+template <typename T>
+Json to_json_value(const std::optional<T>& value);
+template <typename T>
+Json to_json_value(const std::vector<T>& values);
+template <typename T>
+Json to_json_value(const std::map<std::string, T>& by_name);
+
 template <typename T>
 Json to_json_value(const T& value) {
-  return value;
-}
-template <WordedState T>
-Json to_json_value(const T& state) {
-  return to_string(state);
+  if constexpr (WordedState<T>) {
+    return to_string(value);
+  } else if constexpr (HasFields<T>) {
+    return object_of(value);
+  } else {
+    return value;
+  }
 }
 template <typename T>
 Json to_json_value(const std::optional<T>& value) {
-  return value ? Json(*value) : Json(nullptr);
+  return value ? to_json_value(*value) : Json(nullptr);
+}
+template <typename T>
+Json to_json_value(const std::vector<T>& values) {
+  Json list = Json::array();
+  for (const T& one : values) list.push_back(to_json_value(one));
+  return list;
+}
+template <typename T>
+Json to_json_value(const std::map<std::string, T>& by_name) {
+  Json object = Json::object();
+  // Unlike an assignment, this does not search all earlier names.
+  auto& entries = object.get_ref<Json::object_t&>();
+  entries.reserve(by_name.size());
+  for (const auto& [name, one] : by_name) entries.emplace_back(name, to_json_value(one));
+  return object;
 }
 
 // Each overload stores `json` in `value`, or returns false if it has another type.
@@ -86,6 +97,12 @@ inline bool from_json_value(const Json& json, double& value) {
   if (json.is_number()) value = json.get<double>();
   return json.is_number();
 }
+template <HasFields T>
+bool from_json_value(const Json& json, T& value) {
+  return json.is_object() && read_object(json, value).empty();
+}
+template <typename T>
+bool from_json_value(const Json& json, std::vector<T>& values);
 template <typename T>
 bool from_json_value(const Json& json, std::optional<T>& value) {
   value.reset();
@@ -124,6 +141,15 @@ struct FieldWriter {
   void later(const char* key, const T& value) {
     (*this)(key, value);
   }
+  /// Leaves out a field that is empty, false or 0.
+  template <typename T>
+  void if_any(const char* key, const T& value) {
+    if constexpr (requires { value.empty(); }) {
+      if (!value.empty()) (*this)(key, value);
+    } else {
+      if (value) (*this)(key, value);
+    }
+  }
 };
 
 /// Reads fields of a JSON object. `wrong` is the first one that is missing or has another type.
@@ -142,6 +168,23 @@ struct FieldReader {
   void later(const char* key, T& value) {
     if (object.contains(key)) (*this)(key, value);
   }
+  template <typename T>
+  void if_any(const char* key, T& value) {
+    later(key, value);
+  }
 };
+
+template <HasFields T>
+Json object_of(const T& value, Json object) {
+  each_field(value, FieldWriter{object});
+  return object;
+}
+
+template <HasFields T>
+std::string read_object(const Json& object, T& value) {
+  FieldReader reader{object, ""};
+  each_field(value, reader);
+  return reader.wrong;
+}
 
 }  // namespace signet

@@ -16,15 +16,15 @@ constexpr std::uint64_t kNoticesVersion = 1;
 /// No line begins with a user's text, which a mail program could take for a header or a command.
 std::string line_of_alarm(const NewAlarm& news) {
   const BoardAlarm& alarm = news.alarm;
-  const std::string columns = alarm.columns.empty() ? "" : " in " + names_text(alarm.columns);
-  std::string what = alarm.fault.empty() ? "an anomaly" + columns : quoted_text(alarm.fault);
+  std::string what = alarm.fault.empty() ? "an anomaly" : quoted_text(alarm.fault);
   if (alarm.is_summary) what = "many alarms" + (alarm.fault.empty() ? "" : " of " + what);
   return "Alarm on " + quoted_text(news.board) + ": " + what +
          (alarm.group.empty() ? "" : " in the group " + quoted_text(alarm.group)) +
          (news.from == alarm.from ? "" : " goes on after its mark,") +
          (alarm.is_open ? " since " : " from ") + log_time_text(news.from) +
          (alarm.is_open ? "" : " to " + log_time_text(alarm.to)) + " (job " +
-         quoted_text(news.job) + ").";
+         quoted_text(news.job) + ")." +
+         (alarm.causes.empty() ? "" : " Causes: " + causes_text(alarm.causes) + ".");
 }
 
 std::string line_of_problem(const JobHealth& job, const JobProblem& problem) {

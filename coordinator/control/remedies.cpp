@@ -78,11 +78,10 @@ std::string forget(const std::vector<std::string>& boards, const std::string& jo
   return "signet forget" + (harms_other_jobs ? " --job=" + job : "") + arguments(boards);
 }
 
-/// Says how the boards' configuration names another log for this job.
-std::string own_log_text(const std::string& job) {
-  return "put the line `\"" + job +
-         "\" = \"PATH\"` into the table [data.paths] at the end of agent.toml, and restart the "
-         "agent";
+/// The command that changes a setting. It has the name of a single board, or else BOARD.
+std::string set_command(const std::vector<std::string>& boards, const std::string& setting) {
+  const bool is_named = boards.size() == 1 && !boards.front().starts_with('-');
+  return "signet set " + (is_named ? boards.front() : "BOARD") + " " + setting;
 }
 
 Words of_unreachable(const std::vector<std::string>& boards) {
@@ -130,7 +129,8 @@ Words of_paused(const Affected& affected, const JobHistory& job) {
                    in_brackets(job.boards.at(boards.front()).last.attendance.detail);
     if (!words.remedy.empty()) words.remedy += " ";
     words.remedy +=
-        is_hot ? "Improve the cooling of " + names + ", or lower training.threads in agent.toml."
+        is_hot ? "Improve the cooling of " + names + ", or run `" +
+                     set_command(boards, "training.threads 1") + "`."
                : "Let " + names +
                      " train during the run: move the job's timer, or change guest.hours or "
                      "another guest key in agent.toml.";
@@ -254,8 +254,11 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
                     "let the trainer drop or fill in the rows with NaN or infinity. If there are "
                     "none, the model has diverged: scale its inputs. Then start the job again."};
       return {"unfit data: " + names,
-              why + on + "check data.path or data.paths." + name +
-                  " in agent.toml, and correct what this finds",
+              why + "If the log has another name for a column, run `" +
+                  set_command(affected.boards, "data.rename.ITS_NAME NAME_IN_THE_JOB") +
+                  "`. The keys data.encoding and data.paths." + name +
+                  " give it another encoding or log. Otherwise, on " + names +
+                  ", correct what this finds",
               kDoctor};
     case Problem::OnlyAlarms:
       return {"unanswered alarms leave no normal rows: " + names,
@@ -285,6 +288,10 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::SlowRows:
       return {"slower rows are left out: " + names,
               "Add data.interval to the job, with the value of its data.row_interval."};
+    case Problem::UnreadableTimes:
+      return {"the times of the rows cannot be read: " + names,
+              "Gaps in the log are not noticed there. Describe the form of the times with "
+              "data.time_from in the job, or let the logger write them like 2026-03-04 14:05."};
     case Problem::NoNewData:
       return {"no new data for " + affected.detail + ": " + names,
               on + "restart the program that writes the log."};
@@ -320,6 +327,7 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::AlikeClasses:
     case Problem::Overdue:
     case Problem::CannotNotify:
+    case Problem::FailedUpgrade:
     case Problem::CannotSave: break;
   }
   return {to_string(kind)};
@@ -432,8 +440,10 @@ Words of_failed(const RunResult& run, const JobHistory& job, bool boards_have_re
     return {cause, "The boards are back. Continue the run with", "signet resume " + run.id};
   if (run.failed_without_faults) return of_failed_without_faults(run, job, cause);
   const bool had_no_data = run.round == 0 && run.agents == 0;
-  const std::string other_log =
-      had_no_data ? "If the job needs another log on a board, " + own_log_text(run.job) + ". " : "";
+  const std::string other_log = had_no_data
+                                    ? "If the job needs another log on a board, run `" +
+                                          set_command({}, "data.paths." + run.job + " PATH") + "`. "
+                                    : "";
   return {cause,
           "Remove the cause, then start the job again. " + other_log + "The cause is shown by",
           "signet runs"};

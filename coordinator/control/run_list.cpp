@@ -5,8 +5,8 @@
 
 #include "coordinator/control/differing_keys.hpp"
 #include "coordinator/control/envelope.hpp"
+#include "coordinator/control/migrations.hpp"
 #include "coordinator/control/protocol.hpp"
-#include "coordinator/control/upgrades.hpp"
 #include "coordinator/deployment/withholding.hpp"
 #include "core/predict/evaluation/verdict.hpp"
 
@@ -108,7 +108,7 @@ Result<SavedResults> unpack_results(ByteView saved) {
   SavedResults results;
   if (saved.empty()) return results;
   Json json = parse_json(to_text(saved));
-  upgrade_results(json);
+  migrate_results(json);
   FieldReader reader{json, ""};
   reader("time", results.time);
   reader("boards", results.boards);

@@ -1,15 +1,102 @@
 #include "coordinator/control/saved_deployments.hpp"
 
 #include <algorithm>
-#include <concepts>
-#include <type_traits>
 #include <utility>
 
 #include "coordinator/control/envelope.hpp"
-#include "coordinator/control/upgrades.hpp"
+#include "coordinator/control/migrations.hpp"
 #include "core/base/name.hpp"
 
 namespace signet {
+
+// The parts of a history. Each has one list of fields, for writing and for reading.
+
+template <typename Losses, typename Visit>
+void each_loss_field(Losses& l, Visit&& visit) {
+  visit.later("loss_kind", l.kind);
+  visit.later("first_loss", l.first);
+  visit.later("last_loss", l.last);
+}
+
+void each_field(Is<FinishedRun> auto& r, auto&& visit) {
+  visit("number", r.number);
+  visit("time", r.time);
+  visit("label", r.classes.label);
+  visit("classes", r.classes.recalls);
+  visit("needs_all", r.needs_all);
+  visit("withhold_days", r.withhold_days);
+  visit("boards_min", r.boards_min);
+  visit("loss_has_risen", r.loss_has_risen);
+  visit("settings", r.settings);
+  visit.later("is_useful", r.is_useful);
+  visit.later("alike_classes", r.alike_classes);
+  visit.later("unmeasured", r.classes.unmeasured);
+  visit.later("normal_class", r.normal_class);
+  visit.later("compares_losses", r.compares_losses);
+  visit.later("epsilon", r.epsilon);
+  each_loss_field(r.losses, visit);
+}
+
+void each_field(Is<JobBoard> auto& b, auto&& visit) {
+  visit("absent_since", b.absent_since);
+  visit.later("findings", b.last);
+}
+
+void each_field(Is<BoardPart> auto& b, auto&& visit) {
+  visit("in_model", b.in_model);
+  visit("samples", b.usual_samples);
+  visit("helped", b.helped);
+  visit("loses_to_trivial", b.loses_to_trivial);
+  visit.later("train_loss", b.train_loss);
+}
+
+void each_field(Is<Reference> auto& r, auto&& visit) {
+  visit("run", r.run);
+  visit("time", r.time);
+  visit.later("settings", r.settings);
+  visit.later("label", r.classes.label);
+  visit.later("classes", r.classes.recalls);
+  visit.later("unmeasured", r.classes.unmeasured);
+  each_loss_field(r.losses, visit);
+  visit.later("boards", r.boards);
+  visit.later("withheld_since", r.withheld_since);
+  visit.later("is_unread", r.is_unread);
+}
+
+void each_field(Is<LostClass> auto& c, auto&& visit) {
+  each_field(c.earlier, visit);
+  visit("how", c.how);
+}
+
+/// A history grows with each night, so a run has only the fields that say something.
+void each_field(Is<JudgedRun> auto& r, auto&& visit) {
+  visit("number", r.number);
+  visit("time", r.time);
+  visit("standing", r.standing);
+  visit.if_any("absent", r.withheld.absent);
+  visit.if_any("lost", r.withheld.lost);
+  visit.if_any("ahead", r.withheld.ahead);
+  visit.if_any("loss_has_risen", r.withheld.loss_has_risen);
+  visit.if_any("loss_is_worse", r.withheld.loss_is_worse);
+  visit.if_any("worse", r.withheld.worse);
+  visit.if_any("recorded", r.withheld.recorded);
+  visit.if_any("lacking", r.lacking);
+  visit.if_any("declined_by", r.declined_by);
+  visit.if_any("taken_by", r.taken_by);
+}
+
+void each_field(Is<JobHistory> auto& h, auto&& visit) {
+  visit.if_any("runs", h.runs);
+  visit.later("last_run", h.last);
+  visit.later("boards", h.boards);
+  visit.later("former_boards", h.former);
+  visit.later("odd_boards", h.odd_boards);
+  visit.later("reference", h.reference);
+  visit.if_any("other_reference", h.other);
+  visit("deployed", h.deployed);
+  visit("last_offer", h.last_offer);
+}
+
 namespace saved_deployments_detail {
 
 constexpr std::uint64_t kVersion = 4;
@@ -34,13 +121,6 @@ void each_offer_field(Offer& o, Visit&& visit) {
   visit("job_text", o.job_text);
   visit.later("review", o.offer.review);
   visit.later("first_loss", o.offer.first_loss);
-}
-
-template <typename Losses, typename Visit>
-void each_loss_field(Losses& l, Visit&& visit) {
-  visit.later("loss_kind", l.kind);
-  visit.later("first_loss", l.first);
-  visit.later("last_loss", l.last);
 }
 
 template <typename Model, typename Visit>
@@ -68,28 +148,6 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
   visit.later("check", m.check);
 }
 
-template <typename Part, typename Type>
-concept Either = std::same_as<std::remove_const_t<Part>, Type>;
-
-void each_field(Either<FinishedRun> auto& r, auto& visit) {
-  visit("number", r.number);
-  visit("time", r.time);
-  visit("label", r.classes.label);
-  visit("classes", r.classes.recalls);
-  visit("needs_all", r.needs_all);
-  visit("withhold_days", r.withhold_days);
-  visit("boards_min", r.boards_min);
-  visit("loss_has_risen", r.loss_has_risen);
-  visit("settings", r.settings);
-  visit.later("is_useful", r.is_useful);
-  visit.later("alike_classes", r.alike_classes);
-  visit.later("unmeasured", r.classes.unmeasured);
-  visit.later("normal_class", r.normal_class);
-  visit.later("compares_losses", r.compares_losses);
-  visit.later("epsilon", r.epsilon);
-  each_loss_field(r.losses, visit);
-}
-
 template <typename Name, typename Schedule, typename Visit>
 void each_schedule_field(Name& job, Schedule& s, Visit&& visit) {
   visit("job", job);
@@ -108,149 +166,11 @@ bool read_schedule(const Json& json, DeploymentRecord& record) {
   return reader.wrong.empty();
 }
 
-// The parts of a history. Each has one list of fields, for writing and for reading.
-
-void each_field(Either<JobBoard> auto& b, auto& visit) {
-  visit("absent_since", b.absent_since);
-  visit.part("findings", b.last);
-}
-
-void each_field(Either<BoardFindings> auto& f, auto& visit) {
-  each_board_finding(f, visit);
-}
-
-void each_field(Either<BoardPart> auto& b, auto& visit) {
-  visit("in_model", b.in_model);
-  visit("samples", b.usual_samples);
-  visit("helped", b.helped);
-  visit("loses_to_trivial", b.loses_to_trivial);
-  visit.later("train_loss", b.train_loss);
-}
-
-void each_field(Either<Reference> auto& r, auto& visit) {
-  visit("run", r.run);
-  visit("time", r.time);
-  visit.later("settings", r.settings);
-  visit.later("label", r.classes.label);
-  visit.later("classes", r.classes.recalls);
-  visit.later("unmeasured", r.classes.unmeasured);
-  each_loss_field(r.losses, visit);
-  visit.part("boards", r.boards);
-  visit.later("withheld_since", r.withheld_since);
-  visit.later("is_unread", r.is_unread);
-}
-
-void each_field(Either<LostClass> auto& c, auto& visit) {
-  each_recall_field(c.earlier, visit);
-  visit("how", c.how);
-}
-
-/// A history grows with each night, so a run has only the fields that say something.
-void each_field(Either<JudgedRun> auto& r, auto& visit) {
-  visit("number", r.number);
-  visit("time", r.time);
-  visit("standing", r.standing);
-  visit.if_any("absent", r.withheld.absent);
-  visit.part("lost", r.withheld.lost);
-  visit.if_any("ahead", r.withheld.ahead);
-  visit.if_any("loss_has_risen", r.withheld.loss_has_risen);
-  visit.if_any("loss_is_worse", r.withheld.loss_is_worse);
-  visit.if_any("worse", r.withheld.worse);
-  visit.if_any("recorded", r.withheld.recorded);
-  visit.if_any("lacking", r.lacking);
-  visit.if_any("declined_by", r.declined_by);
-  visit.if_any("taken_by", r.taken_by);
-}
-
-void each_field(Either<JobHistory> auto& h, auto& visit) {
-  visit.part("runs", h.runs);
-  visit.part("last_run", h.last);
-  visit.part("boards", h.boards);
-  visit.later("former_boards", h.former);
-  visit.later("odd_boards", h.odd_boards);
-  visit.part("reference", h.reference);
-  visit.part("other_reference", h.other);
-  visit("deployed", h.deployed);
-  visit("last_offer", h.last_offer);
-}
-
-/// Writes parts, and lists and maps of them.
-struct PartWriter : FieldWriter {
-  template <typename T>
-  static Json of(const T& part) {
-    Json json = Json::object();
-    PartWriter writer{{json}};
-    each_field(part, writer);
-    return json;
-  }
-
-  template <typename T>
-  void if_any(const char* key, const T& value) {
-    if (value != T()) (*this)(key, value);
-  }
-  template <typename T>
-  void part(const char* key, const T& one) {
-    object[key] = of(one);
-  }
-  template <typename T>
-  void part(const char* key, const std::optional<T>& one) {
-    if (one) part(key, *one);
-  }
-  template <typename T>
-  void part(const char* key, const std::vector<T>& list) {
-    for (const T& one : list) object[key].push_back(of(one));
-  }
-  template <typename T>
-  void part(const char* key, const std::map<std::string, T>& by_name) {
-    // Unlike an assignment, this does not search all earlier names.
-    Json& named = object[key] = Json::object();
-    auto& parts = named.get_ref<Json::object_t&>();
-    parts.reserve(by_name.size());
-    for (const auto& [name, one] : by_name) parts.emplace_back(name, of(one));
-  }
-};
-
-/// Reads the same. A part that is missing is empty.
-struct PartReader : FieldReader {
-  template <typename T>
-  static bool read(const Json& json, T& part) {
-    PartReader reader{{json, ""}};
-    each_field(part, reader);
-    return json.is_object() && reader.wrong.empty();
-  }
-  template <typename T>
-  static bool read(const Json& json, std::optional<T>& one) {
-    return read(json, one.emplace());
-  }
-  template <typename T>
-  static bool read(const Json& json, std::vector<T>& list) {
-    return json.is_array() && std::ranges::all_of(json, [&list](const Json& one) {
-             return read(one, list.emplace_back());
-           });
-  }
-  template <typename T>
-  static bool read(const Json& json, std::map<std::string, T>& by_name) {
-    if (!json.is_object()) return false;
-    for (const auto& [name, one] : json.items())
-      if (!read(one, by_name[name])) return false;
-    return true;
-  }
-
-  template <typename T>
-  void if_any(const char* key, T& value) {
-    later(key, value);
-  }
-  template <typename T>
-  void part(const char* key, T& value) {
-    if (object.contains(key) && !read(object[key], value)) wrong = key;
-  }
-};
-
 bool read_job(const Json& json, DeploymentRecord& record) {
   std::string name;
   FieldReader reader{json, ""};
   reader("name", name);
-  return reader.wrong.empty() && PartReader::read(json, record.jobs[name]);
+  return reader.wrong.empty() && from_json_value(json, record.jobs[name]);
 }
 
 Json json_of(const std::string& name, const BoardRecord& board) {
@@ -320,7 +240,7 @@ bool read_offer(const Json& json, SavedOffer& saved) {
 std::string deployments_text(const DeploymentRecord& record) {
   using namespace saved_deployments_detail;
   Json offers = Json::array(), boards = Json::array(), jobs = Json::array();
-  for (const auto& [name, job] : record.jobs) jobs.emplace_back(PartWriter::of(job))["name"] = name;
+  for (const auto& [name, job] : record.jobs) jobs.emplace_back(object_of(job))["name"] = name;
   for (const SavedOffer& offer : record.offers)
     each_offer_field(offer, FieldWriter{offers.emplace_back(Json::object())});
   for (const auto& [name, board] : record.boards) boards.push_back(json_of(name, board));
@@ -347,7 +267,7 @@ Result<DeploymentRecord> read_deployments(std::string_view text) {
   if (version > saved_deployments_detail::kVersion)
     return Error{ErrorKind::Mismatch, "was written by a later release; update Signet"};
   const bool is_current = version >= saved_deployments_detail::kVersionOfHistories ||
-                          upgrade_deployments(json, version);
+                          migrate_deployments(json, version);
   reader("last_id", record.last_id);
   reader.later("revocations", record.revocations);
   const bool whole =

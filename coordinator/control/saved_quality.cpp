@@ -40,7 +40,7 @@ Result<SavedQuality> unpack_quality(ByteView bytes) {
   // State files may have this key under its other name.
   if (json.contains("round")) json["evaluated_round"] = Json(json["round"]);
   FieldReader reader{json, ""};
-  each_quality_field(saved.quality, reader);
+  each_field(saved.quality, reader);
   reader.later("comparable", saved.comparable);
   reader.later("error_counts", saved.error_counts);
   each_coverage_field(saved, reader);

@@ -51,10 +51,11 @@ std::vector<std::string> slow_boards(const RoundMachine& machine, const RoundSta
   lines.resize(std::min(lines.size(), kNamedMax));
   for (const std::string& name : machine.awaited_boards().former())
     if (attendance_of(machine, name).absence == Absence::UnfitData)
-      lines.push_back(quoted_text(name) +
-                      " had this job, but its data no longer fit it; set data.paths." + status.job +
-                      " in its agent.toml, or run `signet forget --job=" + status.job +
-                      (name.starts_with('-') ? " -- " : " ") + name + "`");
+      lines.push_back(
+          quoted_text(name) +
+          " had this job, but its data no longer fit it; give it another log with `signet set " +
+          name + " data.paths." + status.job + " PATH`, or run `signet forget --job=" + status.job +
+          (name.starts_with('-') ? " -- " : " ") + name + "`");
   if (const auto lacking = lacking_boards(machine); !lacking.empty() && machine.begun())
     lines.push_back("the run lacked " + lacking +
                     ", so its model may not know what the other boards have never seen");

@@ -119,6 +119,7 @@ enum class Problem {
   WaitsForBoards,  ///< the first run has not begun
   CannotSave,      ///< the coordinator cannot write its files
   CannotNotify,    ///< the program of `notify` has failed
+  FailedUpgrade,   ///< it has stopped the roll-out
   Overdue,         ///< no run has begun for longer than the owner expects
   Failed,          ///< the board could not take a model
   Absent,          ///< it is not connected
@@ -138,6 +139,7 @@ enum class Problem {
   WorseNight,  ///< it keeps its model, because its error is far above that of its last good night
   AlikeClasses,
   SlowRows,  ///< the job leaves out many of its rows
+  UnreadableTimes,
   NoNewData,
   UnansweredAlarms,
   LostMarks,  ///< the coordinator's file of its marks was damaged
@@ -154,6 +156,7 @@ inline constexpr std::array kProblemWords{"",
                                           "waits_for_boards",
                                           "cannot_save",
                                           "cannot_notify",
+                                          "failed_upgrade",
                                           "overdue",
                                           "failed",
                                           "absent",
@@ -172,6 +175,7 @@ inline constexpr std::array kProblemWords{"",
                                           "worse_night",
                                           "alike_classes",
                                           "slow_rows",
+                                          "unreadable_times",
                                           "no_new_data",
                                           "unanswered_alarms",
                                           "lost_marks",

@@ -27,14 +27,31 @@ void AgentPort::handle(const Received& received) {
   std::vector<ByteView> frames;
   frames.reserve(received.frames.size());
   for (const auto& frame : received.frames) frames.push_back(frame->bytes());
-  if (is_model_frame(frames.front())) {
-    const Status taken = models_.receive(steady_now(), received.peer, name, frames.front());
-    if (!taken) handler_(PeerGarbage{received.peer, taken.error().message});
+  const PeerId& peer = received.peer;
+  if (is_model_frame(frames.front()) || is_upkeep_frame(frames.front())) {
+    const Status taken =
+        is_model_frame(frames.front())
+            ? models_.receive(steady_now(), peer, name, frames.front())
+            : upkeep_.receive(steady_now(), peer, name_of(peer, name), frames.front());
+    if (!taken) handler_(PeerGarbage{peer, taken.error().message});
     return;
   }
   auto message = decode(frames);
-  if (!message) return handler_(PeerGarbage{received.peer, message.error().message});
-  handler_(PeerMessage{received.peer, std::move(*message), std::move(name)});
+  // A board of any release can be upgraded, even if its hello is not understood.
+  const bool may_be_hello = !message || std::holds_alternative<Hello>(*message);
+  if (message) {
+    handler_(PeerMessage{peer, std::move(*message), name});
+  } else {
+    handler_(PeerGarbage{peer, message.error().message});
+  }
+  if (may_be_hello) upkeep_.hear(peer, name_of(peer, name));
+}
+
+/// Without keys, it is that of the hello; "" before one.
+std::string AgentPort::name_of(const PeerId& peer, const std::string& key_name) {
+  if (!key_name.empty()) return key_name;
+  const Connections::Entry* sender = connections_.sender(peer, "");
+  return sender == nullptr ? "" : sender->first;
 }
 
 void AgentPort::send(const SendTo& action) {

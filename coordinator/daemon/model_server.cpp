@@ -182,7 +182,7 @@ void ModelServer::forget_invented_boards() {
     if (!knows(board)) desk_.forget(board, model_server_detail::present_time());
 }
 
-Status ModelServer::mark(const std::string& board, Mark mark) {
+Status ModelServer::mark(const std::string& board, std::vector<Mark> marks) {
   SIGNET_CHECK(alarm_folder_, "only `serve` takes marks");
   if (!knows(board)) return unknown_board(board);
   const auto known = deployments_.record().boards.find(board);
@@ -190,13 +190,22 @@ Status ModelServer::mark(const std::string& board, Mark mark) {
     return make_error(ErrorKind::Mismatch,
                       quoted_text(board) + " takes no marks, because it keeps no model files",
                       "mark the period on the board with `signet-agent label`");
-  auto book = desk_.with_mark(board, std::move(mark), unix_time());
+  if (marks.empty()) return {};
+  auto book = desk_.with_marks(board, std::move(marks), unix_time());
   if (!book) return book.error();
   if (auto saved = alarm_folder_->save(board, *book); !saved) return saved;
   desk_.put(board, *std::move(book));
   server_.announce(board);
   perform_actions();
   return {};
+}
+
+Result<std::size_t> ModelServer::import_marks(const std::string& board, std::vector<Mark> marks) {
+  const MarkBook& known = desk_.book(board).marks;
+  std::erase_if(marks, [&known](const Mark& one) { return known.has(one); });
+  const std::size_t count = marks.size();
+  const Status saved = mark(board, std::move(marks));
+  return saved ? Result(count) : saved.error();
 }
 
 void ModelServer::perform_actions() {
@@ -357,6 +366,15 @@ bool ModelServer::knows(const std::string& board) const {
                            : deployments_.record().boards.contains(board);
 }
 
+std::vector<std::string> ModelServer::boards() const {
+  std::vector<std::string> names;
+  const auto add = [&names](const auto& by_name) {
+    for (const auto& [name, ignored] : by_name) names.push_back(name);
+  };
+  fleet_ != nullptr ? add(fleet_->names()) : add(deployments_.record().boards);
+  return names;
+}
+
 bool ModelServer::disk_is_full() const {
   constexpr std::uint64_t kRoomMin = 1'000'000;
   return !folder_.empty() &&
@@ -376,17 +394,15 @@ std::optional<std::string> ModelServer::undecided_board(const std::string& first
 
 std::vector<AlarmSource> ModelServer::alarm_sources(Instant now) const {
   std::vector<AlarmSource> sources;
-  const auto add = [&](const auto& by_name) {
-    for (const auto& [name, ignored] : by_name) {
-      AlarmSource& source =
-          sources.emplace_back(alarm_source(deployments_, desk_, name, unix_time()));
-      const Connection* connection = connections_.find(name);
-      if (connection == nullptr || connection->peer.empty()) continue;
-      source.heard = model_server_detail::unix_time_of(connection->heard, now);
-      source.connected = connection->is_connected(now);
-    }
-  };
-  if (keeps_alarms()) fleet_ != nullptr ? add(fleet_->names()) : add(deployments_.record().boards);
+  if (!keeps_alarms()) return sources;
+  for (const std::string& name : boards()) {
+    AlarmSource& source =
+        sources.emplace_back(alarm_source(deployments_, desk_, name, unix_time()));
+    const Connection* connection = connections_.find(name);
+    if (connection == nullptr || connection->peer.empty()) continue;
+    source.heard = model_server_detail::unix_time_of(connection->heard, now);
+    source.connected = connection->is_connected(now);
+  }
   return sources;
 }
 

@@ -14,6 +14,7 @@
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/control/run_orders.hpp"
 #include "coordinator/daemon/model_server.hpp"
+#include "coordinator/daemon/upkeep_server.hpp"
 #include "coordinator/enrolment/registrar.hpp"
 #include "core/platform/net/transport.hpp"
 
@@ -46,8 +47,9 @@ class Operators {
   };
 
   /// `registrar` is null without keys: anybody may take part.
-  Operators(CoordinatorTransport& transport, Registrar* registrar, ModelServer& models)
-      : transport_(transport), registrar_(registrar), models_(models) {}
+  Operators(CoordinatorTransport& transport, Registrar* registrar, ModelServer& models,
+            UpkeepServer& upkeep)
+      : transport_(transport), registrar_(registrar), models_(models), upkeep_(upkeep) {}
 
   void set_handlers(Handlers handlers) { handlers_ = std::move(handlers); }
 
@@ -75,6 +77,7 @@ class Operators {
   std::optional<std::string> answer_to(std::string_view question, RunView& view);
   void send(const Received& question, const std::string& answer);
   std::string answer_on_alarms(const AlarmRequest& request);
+  std::string import_marks(const MarkImport& import);
   std::string answer_on_notify(const NotifyQuestion& question);
   std::string carry_out(const MakeToken& order, RunView& view);
   std::string carry_out(const ListTokens& order, RunView& view);
@@ -85,6 +88,7 @@ class Operators {
   CoordinatorTransport& transport_;
   Registrar* registrar_;
   ModelServer& models_;
+  UpkeepServer& upkeep_;
   Notices* notices_ = nullptr;  // null without the key `notify`
   Handlers handlers_;
   std::function<std::vector<std::string>()> page_links_ = [] { return std::vector<std::string>(); };

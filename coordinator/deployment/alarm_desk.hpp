@@ -39,8 +39,9 @@ class AlarmDesk {
   bool report(const std::string& board, const ModelReport& report);
   bool receive(const std::string& board, const BoardMarks& part, std::int64_t now);
 
-  /// The board's book with a further mark, for put(). Fails like MarkBook::add().
-  Result<AlarmBook> with_mark(const std::string& board, Mark mark, std::int64_t now) const;
+  /// The board's book with further marks, for put(). Fails like MarkBook::add().
+  Result<AlarmBook> with_marks(const std::string& board, std::vector<Mark> marks,
+                               std::int64_t now) const;
   /// The book of `from` with the marks that an earlier board named `to` has left. Fails with Full.
   Result<AlarmBook> renamed(const std::string& from, const std::string& to, std::int64_t now) const;
   void put(const std::string& board, AlarmBook book);

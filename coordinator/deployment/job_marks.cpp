@@ -77,7 +77,7 @@ const Mark* JobMarks::refusal_of(const BoardAlarm& alarm) const {
 
 std::string alarm_kind(const BoardAlarm& alarm) {
   if (!alarm.fault.empty()) return alarm.fault;
-  return alarm.is_summary && alarm.columns.empty() ? "several" : "anomaly";
+  return alarm.is_summary && alarm.causes.empty() ? "several" : "anomaly";
 }
 
 }  // namespace signet

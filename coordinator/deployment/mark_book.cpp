@@ -9,6 +9,7 @@
 #include "core/base/error.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
+#include "core/data/names.hpp"
 
 namespace signet {
 namespace {
@@ -76,6 +77,16 @@ void drop_replaced(std::vector<Mark>& marks, bool (*counts)(const Mark&)) {
 
 std::size_t MarkBook::count() const {
   return static_cast<std::size_t>(std::ranges::count(marks, false, &Mark::is_withdrawn));
+}
+
+bool MarkBook::has(Mark mark) const {
+  mark.number = std::numeric_limits<std::uint64_t>::max();
+  const auto newest = std::find_if(marks.rbegin(), marks.rend(),
+                                   [&mark](const Mark& earlier) { return mark.replaces(earlier); });
+  if (newest == marks.rend() || newest->is_withdrawn) return false;
+  const bool ends_alike =
+      newest->to && mark.to ? ms_between(*newest->to, *mark.to) == 0 : newest->to == mark.to;
+  return ends_alike && lower_case(newest->label) == lower_case(mark.label);
 }
 
 void MarkBook::complete(ModelOffers& offers) const {

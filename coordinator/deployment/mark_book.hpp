@@ -23,6 +23,8 @@ struct MarkBook {
 
   /// The marks that count for kBoardMarksMax: all but withdrawals.
   std::size_t count() const;
+  /// True if the newest mark with its start says the same, whatever the board has made of it.
+  bool has(Mark mark) const;
   /// Adds the marks that wait, or else asks for those of the board if that is needed.
   void complete(ModelOffers& offers) const;
 

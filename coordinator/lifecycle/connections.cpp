@@ -23,6 +23,7 @@ const Connection* Connections::find(const std::string& name) const {
 
 bool Connections::may_return(const Connection& connection, Instant now) const {
   if (connection.is_connected(now)) return false;
+  if (now < connection.upgrades_until) return true;
   const bool was_heard = !connection.peer.empty();
   if (!connection.is_far && !was_heard) return connection.is_returning(now);
   if (!connection.is_far)

@@ -39,10 +39,11 @@ struct Connection {
   std::uint64_t report_digest = 0;  ///< 0: it has not reported its models yet
   Instant since{};                  ///< of the first hello over this connection
   KeyReturns returns = {};
-  Duration quiet{};                 ///< that its last heartbeat has announced
-  bool is_far = false;              ///< see core/base/far_timers.hpp
-  bool stays_out = false;           ///< it has declined the job
-  std::uint64_t offers_digest = 0;  ///< of the offers that it has got last; 0: none
+  Duration quiet{};                         ///< that its last heartbeat has announced
+  bool is_far = false;                      ///< see core/base/far_timers.hpp
+  bool stays_out = false;                   ///< it has declined the job
+  std::uint64_t offers_digest = 0;          ///< of the offers that it has got last; 0: none
+  Instant upgrades_until = Instant::min();  ///< before this time, it installs a package
 
   /// After this time without a message, the board counts as gone.
   Duration silence() const {
@@ -71,6 +72,10 @@ class Connections {
   void drop_all(Instant now);
   /// The board was connected before the coordinator restarted.
   void expect(Instant now, const std::string& name);
+  /// The board installs a package, and says hello soon after the last such call.
+  void expect_upgraded(Instant now, const std::string& name) {
+    by_name_[name].upgrades_until = now + Connection::kReturnTime;
+  }
   /// The board was far before the coordinator restarted.
   void expect_far(const std::string& name) { by_name_[name].is_far = true; }
   /// The coordinator has started, or its machine has woken.

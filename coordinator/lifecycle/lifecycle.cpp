@@ -203,12 +203,14 @@ void Lifecycle::opened(std::uint64_t number, Job job, DataSizes test, const Roun
   leave_opening();
 }
 
-/// The agents of the last run first take its model, and may end and be started again.
+/// The agents of the last run first take its model, and may end and be started again. The roll-out
+/// limits the wait for an installation.
 void Lifecycle::leave_opening() {
-  const auto is_returning = [this](const auto& entry) { return entry.second.is_returning(now_); };
-  if (!is_interrupted() && !has_begun() && waited_ < kReturnWaitMax &&
-      std::ranges::any_of(connections_.by_name(), is_returning))
-    return;
+  const bool is_patient = !has_begun() && waited_ < kReturnWaitMax;
+  const auto is_awaited = [&](const auto& entry) {
+    return now_ < entry.second.upgrades_until || (is_patient && entry.second.is_returning(now_));
+  };
+  if (!is_interrupted() && std::ranges::any_of(connections_.by_name(), is_awaited)) return;
   invited_ = board_wait().own;
   for (const auto& [name, connection] : connections_.by_name())
     if (connection.is_open(now_)) invited_.insert(name);

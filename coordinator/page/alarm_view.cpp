@@ -75,6 +75,8 @@ std::string AlarmView::json(std::span<const AlarmSource> boards, const FleetSele
   for (const AlarmSource* board : std::span(selected).first(count))
     listed.push_back(board_alarms_json(answer_alarms(
         *board, kAlarmDays, selection.name.empty() ? kAlarmsPerBoard : kBoardAlarmsMax, now)));
+  for (Json& board : listed)
+    for (Json& alarm : board["alarms"]) alarm.erase("columns");  // The page reads them in "causes".
   return print_json(Json{{"total", total},
                          {"unanswered", unanswered},
                          {"known", boards.size()},

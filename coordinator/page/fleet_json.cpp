@@ -1,6 +1,7 @@
 #include "coordinator/page/fleet_json.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <map>
 #include <set>
@@ -12,6 +13,8 @@
 #include "coordinator/control/board_state.hpp"
 #include "coordinator/control/envelope.hpp"
 #include "coordinator/control/json_fields.hpp"
+#include "coordinator/control/upkeep_protocol.hpp"
+#include "core/base/version.hpp"
 
 namespace signet {
 namespace fleet_json_detail {
@@ -190,15 +193,36 @@ Json models_in_use(const std::vector<BoardModelsAnswer>& boards, const ListedRun
   return list;
 }
 
+bool has_part(const std::string& name, const std::string& part) {
+  const auto same = [](unsigned char a, unsigned char b) {
+    return std::tolower(a) == std::tolower(b);
+  };
+  return std::search(name.begin(), name.end(), part.begin(), part.end(), same) != name.end();
+}
+
+/// Only for the selection without a job, which the page asks for once.
+Json selected_upgrades_json(const PageSnapshot& snapshot, const FleetSelection& selection) {
+  constexpr std::size_t kListedMax = 50;
+  constexpr std::array kUrgent{"failed", "installing", "fetching", "waiting"};
+  std::vector<const BoardUpgrade*> found;
+  for (const BoardUpgrade& board : snapshot.upgrades)
+    if (selection.job == "" && has_part(board.name, selection.find)) found.push_back(&board);
+  std::ranges::stable_sort(found, {}, [&](const BoardUpgrade* board) {
+    return std::ranges::find(kUrgent, board->state);
+  });
+  UpgradesAnswer listed{{}, kVersion};
+  for (std::size_t i = 0; i < std::min(found.size(), kListedMax); ++i)
+    listed.boards.push_back(*found[i]);
+  Json json = upgrades_json(listed);
+  json["matching"] = found.size();
+  return json;
+}
+
 bool is_selected(const RankedBoard& one, const FleetSelection& selection) {
   const std::string& name = one.board->name;
   if (selection.job && one.has_job == selection.job->empty()) return false;
   if (!selection.name.empty()) return name == selection.name;
-  const auto same = [](unsigned char a, unsigned char b) {
-    return std::tolower(a) == std::tolower(b);
-  };
-  const std::string& part = selection.find;
-  return std::search(name.begin(), name.end(), part.begin(), part.end(), same) != name.end();
+  return has_part(name, selection.find);
 }
 
 }  // namespace fleet_json_detail
@@ -232,6 +256,7 @@ std::string fleet_json(const PageSnapshot& snapshot, const FleetSelection& selec
                      {"alarms", std::move(alarms)},
                      {"last_week", last_week_text(snapshot.models, job)},
                      {"in_use", models_in_use(snapshot.models, listed)},
+                     {"upgrades", selected_upgrades_json(snapshot, selection)},
                      {"boards", std::move(list)}});
 }
 

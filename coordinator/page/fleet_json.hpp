@@ -24,6 +24,7 @@ struct FleetSelection {
 ///   reconnecting       true while boards from before a restart are still expected
 ///   problems           [{problem, boards}]: each board counts for its worst one
 ///   in_use             [{job, id, listed, boards}]: the models that most boards use
+///   upgrades           as `signet upgrade --json`, and `matching`; only with the job ""
 ///   boards             [{name, software, connected, heard, epsilon_max, epsilon_left, failure,
 ///                      problems, states, remedies, models}], those with the worst problems first
 /// A model has the keys of `signet models --json`, `listed` and `problems`; its `id` is the value

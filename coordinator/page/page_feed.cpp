@@ -77,6 +77,7 @@ std::shared_ptr<PageSnapshot> PageFeed::make(StatusAnswer status, std::vector<Ag
   made->runs = runs_;
   if (models_) made->models = models_();
   if (alarms_) made->alarms = alarms_();
+  if (upgrades_) made->upgrades = upgrades_();
   made->address = address_;
   made->points = history_.points();
   made->newest = history_.newest();

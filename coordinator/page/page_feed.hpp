@@ -40,6 +40,10 @@ class PageFeed {
   void set_alarms(std::function<std::vector<AlarmSource>()> sources) {
     alarms_ = std::move(sources);
   }
+  /// The same for `upgrades`.
+  void set_upgrades(std::function<std::vector<BoardUpgrade>()> upgrades) {
+    upgrades_ = std::move(upgrades);
+  }
   /// `complete` adds what outlasts a run to the status of each snapshot.
   void complete_status_by(std::function<void(StatusAnswer&)> complete) {
     complete_ = std::move(complete);
@@ -97,6 +101,7 @@ class PageFeed {
   SharedRuns runs_;
   std::function<std::vector<BoardModelsAnswer>()> models_;
   std::function<std::vector<AlarmSource>()> alarms_;
+  std::function<std::vector<BoardUpgrade>()> upgrades_;
   std::function<void(StatusAnswer&)> complete_;
   std::string address_;
   StripSampler sampler_;

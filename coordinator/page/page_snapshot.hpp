@@ -8,6 +8,7 @@
 #include "coordinator/control/alarm_answers.hpp"
 #include "coordinator/control/model_answers.hpp"
 #include "coordinator/control/run_list.hpp"
+#include "coordinator/control/upkeep_answers.hpp"
 #include "coordinator/page/answer_strips.hpp"
 #include "coordinator/page/learning.hpp"
 #include "coordinator/page/round_history.hpp"
@@ -24,6 +25,7 @@ struct PageSnapshot {
   SharedRuns runs;                        ///< null: not known
   std::vector<BoardModelsAnswer> models;  ///< all boards, also those that are away
   std::vector<AlarmSource> alarms;        ///< the same boards; none without `serve`
+  std::vector<BoardUpgrade> upgrades;     ///< the same
   bool has_keys = false;                  ///< boards need a token to join
   std::string address;                    ///< at which boards without keys connect
   LearningVerdict learning;

@@ -121,7 +121,7 @@ void warn_of_false_alarms(const Job& job, Quality& quality) {
   if (share <= kMostlyMissed) return;
   add_warning_once("The model calls " + percent_text(share) + " of the normal samples a fault. " +
                        (takes_labels_from_periods(job.data)
-                            ? "Check with `sudo signet-agent label` that each period has the right "
+                            ? "Check with `signet label BOARD` that each period has the right "
                               "times and an end."
                             : "Check the labels."),
                    quality);
@@ -131,7 +131,7 @@ void warn_of_false_alarms(const Job& job, Quality& quality) {
 std::string remedy_for_fault(const Job& job) {
   return takes_labels_from_periods(job.data)
              ? "mark each time that any board has had this fault, because unmarked faults are "
-               "learned as normal, and check the times with `sudo signet-agent label`."
+               "learned as normal, and check the times with `signet label BOARD`."
              : "label each time that any board has had this fault, because unmarked faults are "
                "learned as normal, and check that an input shows the fault.";
 }

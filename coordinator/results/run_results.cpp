@@ -356,8 +356,8 @@ std::vector<std::string> RunResults::data_warnings() const {
     texts.push_back("There are far fewer samples than in the last good run on " +
                     list_text(fewer, 5) +
                     (takes_labels_from_periods(machine_.job().data)
-                         ? ". Rows near alarms are left out, so answer those with `signet-agent "
-                           "label`. If there are none, check"
+                         ? ". Rows near alarms are left out, so answer those that `signet "
+                           "alarms` lists. If there are none, check"
                          : ". Check") +
                     " the data files there with `signet-agent doctor`.");
   std::vector<std::string> not_finite;

@@ -18,6 +18,7 @@ struct BoardFindings {
   bool loses_to_trivial = false;  ///< on the samples that it holds out
   std::uint64_t slow_rows = 0;  ///< left out, because they are further apart than data.row_interval
   std::optional<double> train_loss = {};  ///< of its last votes; none in a private job
+  bool has_unreadable_times = false;
 
   bool operator==(const BoardFindings&) const = default;
 };
@@ -35,6 +36,7 @@ void each_board_finding(Findings& f, Visit&& visit) {
   visit.later("slow_rows", f.slow_rows);
   visit.later("loses_to_trivial", f.loses_to_trivial);
   visit.later("train_loss", f.train_loss);
+  visit.if_any("unreadable_times", f.has_unreadable_times);
 }
 
 }  // namespace signet

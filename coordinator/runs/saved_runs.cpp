@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "coordinator/control/answer_saved.hpp"
-#include "coordinator/control/upgrades.hpp"
+#include "coordinator/control/migrations.hpp"
 #include "coordinator/runs/find_model.hpp"
 #include "coordinator/runs/run_folders.hpp"
 #include "coordinator/runs/run_origin.hpp"
@@ -107,7 +107,7 @@ Result<SavedRun> read_saved_run(const std::string& state_file, LockedBy holder) 
   if (!quality) return quality.error();
   run.last = std::move(quality->last);
   run.best = std::move(quality->best);
-  upgrade_recalls(run.result.classes, run.last);
+  migrate_recalls(run.result.classes, run.last);
   // Private boards send no numbers of samples.
   for (const StoredAgent& agent : *joined)
     if (agent.samples > 0 || run.status.privacy_epsilon) run.participants.insert(agent.name);

@@ -4,10 +4,12 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "core/base/bytes.hpp"
+#include "core/base/log_time.hpp"
 #include "core/base/result.hpp"
 
 namespace signet {
@@ -46,6 +48,10 @@ struct DataFiles {
   std::function<std::int32_t(std::int64_t utc_ms)> zone_offset_ms = {};
   /// By the path of a log: a further table of periods that is not beside it, and need not exist.
   std::map<std::string, std::string> further_periods = {};
+  /// Logs and tables of periods are read as if they ended before this time.
+  std::optional<LogTime> end = {};
+  /// Rows before this time give no samples, but later ones may need them.
+  std::optional<LogTime> samples_from = {};
 };
 
 }  // namespace signet

@@ -37,6 +37,11 @@ Error naming_file(std::string file, Error error) {
   return error;
 }
 
+Error lacking_column(std::string column, Error error) {
+  error.column = std::move(column);
+  return error;
+}
+
 Error with_prefix(std::string_view prefix, Error error) {
   error.message.insert(0, prefix);
   return error;

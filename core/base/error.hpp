@@ -25,6 +25,9 @@ Error with_place(FilePlace place, Error error);
 /// Sets the place of an error whose message names `file` in its own words.
 Error naming_file(std::string file, Error error);
 
+/// Sets Error::column.
+Error lacking_column(std::string column, Error error);
+
 /// Puts `prefix` before the message.
 Error with_prefix(std::string_view prefix, Error error);
 

@@ -52,6 +52,7 @@ struct Error {
   std::string message;
   FilePlace place;
   std::string remedy;  ///< empty, or the end of `message`
+  std::string column;  ///< the column of the job that the data lack; it may leave a board
 };
 
 /// A value, or an error. Unlike a bare std::expected, it is [[nodiscard]] with gcc 12 too, takes an

@@ -1,5 +1,5 @@
 add_library(signet_config STATIC
-  checks.cpp command_line.cpp document.cpp document_text.cpp exit_code.cpp key_info.cpp nearest.cpp problems.cpp rules.cpp text.cpp)
+  board_settings.cpp checks.cpp command_line.cpp document.cpp document_text.cpp exit_code.cpp key_info.cpp nearest.cpp problems.cpp rules.cpp text.cpp)
 add_library(signet::config ALIAS signet_config)
 target_link_libraries(signet_config
   PUBLIC signet::base

@@ -45,6 +45,7 @@ struct DataNotes {
   // If samples near alarms are left out (quiet_blocks.hpp), these two describe the whole log.
   std::uint32_t left_out_percent = 0;   ///< of its samples, rounded up
   std::vector<InputLevel> levels = {};  ///< of each column; empty: those of the remaining samples
+  bool has_unreadable_times = false;    ///< so its windows follow the order of the lines
 
   bool operator==(const DataNotes&) const = default;
 };

@@ -60,10 +60,11 @@ void for_each_field(Fields& record, Each& each) {
          marks] = record;
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
-         series, remarks, words, traits, slow_rows, left_out_percent, levels] = notes;
+         series, remarks, words, traits, slow_rows, left_out_percent, levels, unreadable_times] =
+      notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
-  // Windows, which have an interval and slow rows, are not saved.
+  // Windows, which have an interval, slow rows or unreadable times, are not saved.
   each(words), each(traits.units), each(traits.usual_gaps);
   // The whole log is saved, so no samples are left out near alarms.
   each(stretch_ms), each(times_ms);

@@ -306,6 +306,7 @@ DataSummary Dataset::summarise(std::size_t entries) const {
   if (!labels_.empty()) summary.labels_digest = digest(std::as_bytes(labels()));
   summary.lines_left_out = notes_->lines_left_out;
   summary.slow_rows = notes_->slow_rows;
+  summary.has_unreadable_times = notes_->has_unreadable_times;
   summary.left_out_percent = notes_->left_out_percent;
   summary.row_interval_ms = notes_->rows.interval_ms;
   if (targets_.empty()) return summary;

@@ -67,6 +67,7 @@ struct DataSummary {
   bool only_recall = false;
   std::uint64_t slow_rows = 0;         ///< see DataNotes
   std::uint32_t left_out_percent = 0;  ///< see DataNotes
+  bool has_unreadable_times = false;   ///< see DataNotes
 
   bool operator==(const DataSummary&) const = default;
 };

@@ -27,6 +27,14 @@ SecretHash hash_secret(ByteView secret) {
   return blake2b<32>(secret);
 }
 
+std::string sha256_text(ByteView bytes) {
+  std::array<unsigned char, crypto_hash_sha256_BYTES> hash{};
+  crypto_hash_sha256(hash.data(), reinterpret_cast<const unsigned char*>(bytes.data()),
+                     bytes.size());
+  std::array<char, 2 * crypto_hash_sha256_BYTES + 1> text{};
+  return sodium_bin2hex(text.data(), text.size(), hash.data(), hash.size());
+}
+
 std::uint32_t checksum(ByteView bytes) {
   const auto hash = blake2b<crypto_generichash_BYTES_MIN>(bytes);
   std::uint32_t sum = 0;

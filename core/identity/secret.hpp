@@ -18,6 +18,9 @@ inline constexpr std::size_t kSecretBytes = 16;
 using SecretHash = std::array<std::byte, 32>;
 SecretHash hash_secret(ByteView secret);
 
+/// SHA-256 in lower-case hexadecimal digits, as apt lists it.
+std::string sha256_text(ByteView bytes);
+
 /// Checksum that detects typing errors.
 std::uint32_t checksum(ByteView bytes);
 

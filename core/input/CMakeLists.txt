@@ -9,6 +9,7 @@ add_library(signet_input STATIC
   derived/statistics.cpp derived/training_windows.cpp
   features/backbone.cpp features/categories.cpp features/column_order.cpp features/forecast.cpp features/labels.cpp
   features/missing.cpp features/model_checks.cpp features/recent.cpp features/row_interval.cpp features/row_order.cpp
+  features/time_split.cpp
   features/known_columns.cpp features/logarithms.cpp features/recordings.cpp features/resample.cpp
   features/periods.cpp features/time_order.cpp
   periods/log_periods.cpp periods/period.cpp periods/period_files.cpp periods/period_table.cpp

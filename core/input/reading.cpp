@@ -88,13 +88,14 @@ Status check_sensors(const Reading& reading, const Sources& sources) {
     }
   }
   if (absent.empty() || present.empty()) return {};
-  return error_in(
+  const Error error = error_in(
       {sources.files.front().path}, ErrorKind::Mismatch,
       "none of the data files have the sensor " + quoted_text(absent[0]) + "; their sensors are " +
           names_text(present),
-      "correct the job or the files (docs/home-assistant.md), or use data.rename in the "
-      "board's agent.toml",
+      "correct the job or the files (docs/home-assistant.md), or rename the sensor with `signet "
+      "set BOARD data.rename.SENSOR NAME`",
       Cause::ColumnNotInHeader);
+  return lacking_column(absent[0], error);
 }
 
 /// Reads the tables of periods, if the pass uses them. An anomaly model only minds an error in

@@ -110,7 +110,7 @@ struct Reading {
   const std::string& encoding() const { return log_encoding(spec, files); }
   /// Loaded samples need their times for periods, and for the held-out stretches.
   bool wants_times() const {
-    return options.wants_times || found.periods != nullptr ||
+    return options.wants_times || found.periods != nullptr || files.end || files.samples_from ||
            (options.sink == nullptr && spec.series.stretch_ms > 0);
   }
   // See SampleSink for these.

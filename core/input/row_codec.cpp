@@ -21,7 +21,7 @@ void for_head_fields(Row& row, Each& each) {
     if (row.time->is_ambiguous()) each(row.time_text);  // Errors quote it.
   }
   if (!each.has(row.problem)) return;
-  auto& [kind, cause, message, place, remedy] = *row.problem;
+  auto& [kind, cause, message, place, remedy, lacking_column] = *row.problem;
   each(kind), each(cause), each(message), each(remedy);
   each(place.file), each(place.line), each(place.column);
 }

@@ -121,6 +121,8 @@ struct EvaluateSpec {
 struct AlarmSpec {
   /// The share of normal samples that an anomaly model may flag; none: its user's default.
   std::optional<double> false_alarms = {};
+  /// A row is a fault if all faults together are so probable; none: if a fault is the likeliest.
+  std::optional<double> probability = {};
 
   bool operator==(const AlarmSpec&) const = default;
 };

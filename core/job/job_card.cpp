@@ -15,6 +15,7 @@ ModelCard model_card(const Job& job) {
   card.job = job.name;
   if (is_regression(job.model.loss)) card.holdout = job.evaluate.holdout.value_or(0);
   card.false_alarms = job.alarms.false_alarms;
+  card.fault_probability = job.alarms.probability;
   return card;
 }
 

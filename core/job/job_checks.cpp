@@ -357,8 +357,15 @@ void check_model(const Job& job, Rules& rules) {
   check_faults(job, rules);
   const bool finds_anomalies =
       job.model.loss == LossKind::Reconstruction && external_parameters(job.model) == 0;
-  rules.need(!job.alarms.false_alarms || finds_anomalies, {"alarms.false_alarms", "model.loss"},
-             "is given, but only an anomaly job has a threshold: leave alarms.false_alarms out");
+  rules.need(
+      !job.alarms.false_alarms || finds_anomalies, {"alarms.false_alarms", "model.loss"},
+      "is given, but it is only for an anomaly job: leave alarms.false_alarms out; a job for "
+      "faults has alarms.probability");
+  rules.need(
+      !job.alarms.probability || (is_of_faults(job.data) && external_parameters(job.model) == 0),
+      {"alarms.probability", "data.normal_class"},
+      "is given, but it is only for a job for faults: leave alarms.probability out; an "
+      "anomaly job has alarms.false_alarms");
   if (job.normalise == Normalise::Whiten) check_whitening(job, rules);
   const auto& layers = job.model.layers;
   const bool has_some = std::ranges::any_of(layers, has_parameters, &LayerSpec::kind);

@@ -447,6 +447,14 @@ void add_alarms(Keys& keys) {
                .example = "0.001",
                .to_agents = config::ToAgents::WithModels},
               {0, 0.5, "", true}, [](auto& job) -> auto& { return job.alarms.false_alarms; });
+  keys.number(
+      {.path = "alarms.probability",
+       .description = "In a job for faults, a row counts as a fault if the model gives all faults "
+                      "together at least this probability. It is saved in the model. Without it, a "
+                      "row gets its most probable class.",
+       .example = "0.9",
+       .to_agents = config::ToAgents::WithModels},
+      {0.01, 0.9999, ""}, [](auto& job) -> auto& { return job.alarms.probability; });
 }
 
 Keys make_keys() {

@@ -102,8 +102,7 @@ Status set_classes(std::span<const DataSizes> boards, const DataSizes& test, Job
   job.data.classes = job.data.gathers_classes ? names.size() : labels;
   if (has_only_normal_class(job, names))
     return make_error(ErrorKind::Mismatch, "no fault is marked, so there is nothing to learn",
-                      "mark one with `signet label BOARD FROM TO CLASS`, or with "
-                      "`sudo signet-agent label` on its board");
+                      "mark one with `signet label BOARD FROM TO CLASS`");
   if (job.data.classes < 2)
     return misfit(
         "data.classes: the boards have " +

@@ -54,7 +54,7 @@ bool AnswerStream::calls_normal(std::span<const float> inputs, const SamplePlace
   const Predictions& found = predictor_->predict(samples_of({inputs.begin(), inputs.end()}), 0, 1);
   if (card.model.loss == LossKind::Reconstruction)
     return alarms_.add_if_normal(found.errors[0], place);
-  return std::cmp_equal(most_likely(found, 0),
+  return std::cmp_equal(class_of(found, 0),
                         label_named(card.data.normal_class, card.class_names).value_or(-1));
 }
 

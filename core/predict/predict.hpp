@@ -30,6 +30,7 @@ struct PredictOptions {
   bool alarms = false;                    ///< one line is printed for each alarm, not each sample
   std::string encoding = {};              ///< for DataFiles::encoding
   bool watches = false;  ///< the alarms are for the coordinator, and no prediction is printed
+  bool shares_readings = false;  ///< those alarms keep their curves
 };
 
 /// Input and output of the command.

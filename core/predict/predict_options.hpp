@@ -46,7 +46,7 @@ inline CommandOptions add_predict(CommandParser& parser, PredictArguments& into)
   predict.flag(
       "--alarms", options.alarms,
       "Print one line for each alarm of a model of anomalies or faults, with the times that "
-      "`signet-agent label` takes; a followed log gets one for its start and one for its end");
+      "`signet label` takes; a followed log gets one for its start and one for its end");
   predict.exclude("--alarms", "--last");
   predict.flag("--probabilities", options.all_probabilities,
                "Print the probability of every class");

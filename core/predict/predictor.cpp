@@ -12,6 +12,7 @@
 #include "core/data/dataset.hpp"
 #include "core/data/derived/changes.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/levels.hpp"
 #include "core/model/losses.hpp"
 #include "core/predict/trained_inputs.hpp"
 
@@ -43,11 +44,21 @@ const char* to_string(ForecastSource source) {
       static_cast<std::size_t>(source));
 }
 
+std::optional<FaultThreshold> fault_threshold(const ModelCard& card,
+                                              std::optional<double> probability) {
+  if (!probability || !names_faults(card)) return std::nullopt;
+  const auto normal = label_named(card.data.normal_class, card.class_names);
+  if (!normal || std::cmp_greater_equal(*normal, card.model.outputs)) return std::nullopt;
+  return FaultThreshold{static_cast<std::size_t>(*normal), *probability};
+}
+
 Predictor::Predictor(TrainedModel model)
     : model_(std::move(model)),
       scale_(card().normalisation.deviation),
       filler_(card().missing_values()),
-      ranges_(input_limits(card())) {
+      ranges_(input_limits(card())),
+      reading_columns_(reading_columns(card())) {
+  predictions_.fault_threshold = fault_threshold(card(), card().fault_probability);
   if (card().has_running_inputs()) {
     const auto columns = source_columns(card().data, card().feature_names);
     for (const RunningInput& input : running_inputs(card().data, columns))
@@ -74,6 +85,7 @@ const Predictions& Predictor::predict(const Dataset& data, std::size_t first, st
     std::visit([&](const auto& raw) { normalise(raw.data(), count); }, *rows);
   } else {  // Samples that cannot be read have no values.
     features_.assign(count * data.features_count(), NAN);
+    predictions_.readings.assign(count * reading_columns_.size(), NAN);
     predictions_.last_values.assign(count * earlier_.size(), NAN);
     predictions_.yesterday = predictions_.last_week = predictions_.last_values;
   }
@@ -148,6 +160,10 @@ void Predictor::normalise(const T* raw, std::size_t count) {
     value = clipped(input, value);
     features_[i] = mean.empty() ? value : (value - entry_of(mean, input)) * entry_of(scale_, input);
   }
+  predictions_.readings.clear();
+  for (std::size_t sample = 0; sample < count; ++sample)
+    for (const ReadingColumn& column : reading_columns_)
+      predictions_.readings.push_back(static_cast<float>(raw[sample * width + column.input]));
   if (!card().forecasts_changes()) return;
   hide_inputs(card().data.target_columns.size(), card().normalisation, width, features_);
   for (auto* answers :
@@ -186,10 +202,17 @@ std::vector<double> errors_on(Predictor& predictor, const Dataset& data) {
   return errors;
 }
 
-std::size_t most_likely(const Predictions& predictions, std::size_t sample) {
+std::size_t class_of(const Predictions& predictions, std::size_t sample) {
   const std::size_t width = predictions.outputs.size() / predictions.samples;
   const auto row = std::span(predictions.outputs).subspan(sample * width, width);
-  return static_cast<std::size_t>(std::max_element(row.begin(), row.end()) - row.begin());
+  const auto& threshold = predictions.fault_threshold;
+  if (!threshold) return static_cast<std::size_t>(std::ranges::max_element(row) - row.begin());
+  const std::size_t normal = threshold->normal_class;
+  std::size_t best = normal;
+  if (1 - double{row[normal]} < threshold->probability) return best;
+  for (std::size_t i = 0; i < width; ++i)
+    if (i != normal && (best == normal || row[i] > row[best])) best = i;
+  return best;
 }
 
 void keep_above_zero(const std::vector<bool>& rests_at_zero, std::span<float> values) {

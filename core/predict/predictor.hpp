@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "core/data/derived/changes.hpp"
 #include "core/input/trained_inputs.hpp"
 #include "core/model/file/trained_model.hpp"
+#include "core/predict/readings.hpp"
 
 namespace signet {
 
@@ -37,6 +39,15 @@ inline bool is_trivial(ForecastSource source) {
   return source >= ForecastSource::LastValue;
 }
 
+/// The rule of alarms.probability.
+struct FaultThreshold {
+  std::size_t normal_class = 0;
+  double probability = 0;
+};
+/// None unless the model names faults.
+std::optional<FaultThreshold> fault_threshold(const ModelCard& card,
+                                              std::optional<double> probability);
+
 /// Predictions for some samples.
 struct Predictions {
   std::size_t samples = 0;
@@ -58,6 +69,13 @@ struct Predictions {
   std::vector<float> yesterday, last_week;
   std::vector<float> low, high;     ///< [samples, outputs]; empty until Intervals sets them
   std::size_t trivial_samples = 0;  ///< those with a source that is_trivial()
+  std::vector<float> readings;      ///< [samples, reading_columns()], as the inputs have them
+  std::optional<FaultThreshold> fault_threshold;  ///< see class_of()
+
+  std::span<const float> readings_of(std::size_t sample) const {
+    const std::size_t width = readings.size() / samples;
+    return std::span(readings).subspan(sample * width, width);
+  }
 };
 
 /// Applies a model's network to data in their original units; see also AnswerStream. Use one object
@@ -100,7 +118,8 @@ class Predictor {
   std::vector<float> features_;         // normalised
   std::vector<std::size_t> column_of_;  // each running input
   std::vector<EarlierInputs> earlier_;  // of each output of a forecast of changes
-  RowBuffer buffer_;                    // for samples from a file
+  std::vector<ReadingColumn> reading_columns_;
+  RowBuffer buffer_;  // for samples from a file
   Predictions predictions_;
 };
 
@@ -113,7 +132,8 @@ void keep_above_zero(const std::vector<bool>& rests_at_zero, std::span<float> va
 /// Errors of a reconstruction on all samples of `data`.
 std::vector<double> errors_on(Predictor& predictor, const Dataset& data);
 
-/// Index of the largest value of a row; the first one if there are several.
-std::size_t most_likely(const Predictions& predictions, std::size_t sample);
+/// A classifier's answer: its most probable class. With a fault_threshold, it is the most probable
+/// fault if all faults together reach that, and otherwise the normal class.
+std::size_t class_of(const Predictions& predictions, std::size_t sample);
 
 }  // namespace signet

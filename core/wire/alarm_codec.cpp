@@ -16,8 +16,9 @@ namespace {
 
 constexpr std::int16_t kNoOffset = std::numeric_limits<std::int16_t>::min();
 constexpr std::uint16_t kOpen = 1, kAnswered = 2, kSummary = 4, kUnmarkable = 8;
+constexpr unsigned kFirstDirectionBit = 4, kDirectionBits = 2, kDirectionMask = 3;
 /// A group, a class and the columns.
-constexpr std::size_t kNamesPerAlarm = 2 + kAlarmColumnsMax;
+constexpr std::size_t kNamesPerAlarm = 2 + kAlarmCausesMax;
 
 Error wrong(const std::string& what) {
   return {ErrorKind::Malformed, "message about alarms: " + what};
@@ -42,11 +43,15 @@ class Names {
 
 fb::Alarm packed(const BoardAlarm& alarm, Names& names) {
   const std::uint16_t group = names.number_of(alarm.group), fault = names.number_of(alarm.fault);
-  std::array<std::uint16_t, kAlarmColumnsMax> columns{};
-  for (std::size_t i = 0; i < std::min(columns.size(), alarm.columns.size()); ++i)
-    columns.at(i) = names.number_of(alarm.columns[i]);
+  std::array<std::uint16_t, kAlarmCausesMax> columns{};
+  int directions = 0;
+  for (std::size_t i = 0; i < std::min(columns.size(), alarm.causes.size()); ++i) {
+    columns.at(i) = names.number_of(alarm.causes[i].column);
+    directions |= static_cast<int>(alarm.causes[i].direction)
+                  << (kFirstDirectionBit + kDirectionBits * i);
+  }
   const auto flags = static_cast<std::uint16_t>(
-      (alarm.is_open ? kOpen : 0) | (alarm.is_answered ? kAnswered : 0) |
+      directions | (alarm.is_open ? kOpen : 0) | (alarm.is_answered ? kAnswered : 0) |
       (alarm.is_summary ? kSummary : 0) | (alarm.is_unmarkable ? kUnmarkable : 0));
   return {alarm.id,
           alarm.number,
@@ -62,6 +67,24 @@ fb::Alarm packed(const BoardAlarm& alarm, Names& names) {
           columns[1],
           columns[2],
           flags};
+}
+
+flatbuffers::Offset<flatbuffers::Vector<const fb::AlarmCurve*>> store_curves(
+    Builder& b, const std::vector<BoardAlarm>& alarms) {
+  std::vector<fb::AlarmCurve> curves;
+  for (std::size_t alarm = 0; alarm < alarms.size(); ++alarm)
+    for (std::size_t i = 0; i < std::min(kAlarmCausesMax, alarms[alarm].causes.size()); ++i) {
+      const auto& [column, direction, curve] = alarms[alarm].causes[i];
+      if (!curve || !curve->is_valid() || column.empty()) continue;
+      std::array<std::uint8_t, 2 * AlarmCurve::kSidePoints> points{};
+      std::ranges::copy(curve->points, points.begin());
+      curves.emplace_back(curve->usual, curve->low, curve->high, static_cast<std::uint16_t>(alarm),
+                          static_cast<std::uint8_t>(i),
+                          static_cast<std::uint8_t>(curve->points.size()),
+                          flatbuffers::span<const std::uint8_t, points.size()>(points));
+    }
+  if (curves.empty()) return {};
+  return b.CreateVectorOfStructs(curves);
 }
 
 flatbuffers::Offset<flatbuffers::String> unless_empty(Builder& b, const std::string& text) {
@@ -121,9 +144,32 @@ bool read_alarm(const fb::Alarm& t, const std::vector<std::string>& names, Board
            .is_answered = (t.flags() & kAnswered) != 0,
            .is_summary = (t.flags() & kSummary) != 0,
            .is_unmarkable = (t.flags() & kUnmarkable) != 0};
-  for (const std::uint16_t column : {t.column_1(), t.column_2(), t.column_3()})
-    if (column != 0) alarm.columns.push_back(names[column]);
+  unsigned directions = unsigned{t.flags()} >> kFirstDirectionBit;
+  for (const std::uint16_t column : {t.column_1(), t.column_2(), t.column_3()}) {
+    const auto direction = static_cast<Direction>(directions & kDirectionMask);
+    directions >>= kDirectionBits;
+    if (column == 0 || names[column].empty()) continue;
+    alarm.causes.push_back(
+        {names[column], direction <= Direction::Low ? direction : Direction::Unknown});
+  }
   return is_period(alarm.from, alarm.to);
+}
+
+/// The verifier does not check that the structs of a vector are aligned.
+template <typename Struct>
+Struct aligned_entry(const flatbuffers::Vector<const Struct*>& list, std::size_t index) {
+  Struct aligned;
+  std::memcpy(static_cast<void*>(&aligned), list.Data() + index * sizeof aligned, sizeof aligned);
+  return aligned;
+}
+
+bool read_curve(const fb::AlarmCurve& t, std::vector<BoardAlarm>& alarms) {
+  if (t.alarm() >= alarms.size() || t.column() >= alarms[t.alarm()].causes.size() ||
+      t.count() > t.points()->size())
+    return false;
+  const auto points = std::span(t.points()->data(), t.count());
+  const AlarmCurve curve{t.usual(), t.low(), t.high(), {points.begin(), points.end()}};
+  return curve.is_valid() && !std::exchange(alarms[t.alarm()].causes[t.column()].curve, curve);
 }
 
 /// `room` is the number of alarms that the message may still have.
@@ -141,14 +187,11 @@ Result<AlarmsOfJob> read_job(const fb::JobAlarms& t, std::size_t room) {
       if (!read_name(name, names.emplace_back())) return wrong("a name is invalid");
   }
   job.alarms.resize(count);
-  for (flatbuffers::uoffset_t i = 0; i < count; ++i) {
-    // The verifier does not check that the structs of a vector are aligned.
-    fb::Alarm aligned;
-    std::memcpy(static_cast<void*>(&aligned), t.alarms()->Data() + i * sizeof aligned,
-                sizeof aligned);
-    if (!read_alarm(aligned, names, job.alarms[i]))
+  for (std::size_t i = 0; i < count; ++i)
+    if (!read_alarm(aligned_entry(*t.alarms(), i), names, job.alarms[i]))
       return wrong("an alarm has invalid times or names");
-  }
+  for (std::size_t i = 0; t.curves() != nullptr && i < t.curves()->size(); ++i)
+    if (!read_curve(aligned_entry(*t.curves(), i), job.alarms)) return wrong("a curve is invalid");
   return job;
 }
 
@@ -185,9 +228,10 @@ flatbuffers::Offset<fb::BoardAlarms> store(Builder& b, const BoardAlarms& alarms
     const auto name = b.CreateString(job.job);
     const auto texts = b.CreateVectorOfStrings(names.list());
     const auto structs = b.CreateVectorOfStructs(all);
+    const auto curves = store_curves(b, job.alarms);
     jobs.push_back(fb::CreateJobAlarms(b, name, job.until, texts, structs,
-                                       static_cast<std::uint8_t>(job.watch), job.log,
-                                       job.scored_ms));
+                                       static_cast<std::uint8_t>(job.watch), job.log, job.scored_ms,
+                                       curves));
   }
   return fb::CreateBoardAlarmsDirect(b, alarms.sent_s, &jobs, alarms.starts_wait_s,
                                      alarms.ends_wait_s);

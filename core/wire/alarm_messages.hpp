@@ -11,13 +11,13 @@
 #include <string>
 #include <vector>
 
+#include "core/base/alarm_cause.hpp"
 #include "core/base/log_time.hpp"
 
 namespace signet {
 
 /// The coordinator keeps so many alarms of a board, and no message has more.
 inline constexpr std::size_t kBoardAlarmsMax = 1500;
-inline constexpr std::size_t kAlarmColumnsMax = 3;
 /// Limit in bytes of a class, group or column in an alarm or a mark.
 inline constexpr std::size_t kAlarmNameBytesMax = 128;
 /// A board may have kBoardMarksMax marks. A list also has their corrections and withdrawals.
@@ -33,11 +33,11 @@ struct BoardAlarm {
   std::uint32_t seen_s = 0;    ///< when it last grew, in seconds since 1970
   std::string group = {};      ///< as group_name() gives it; "" in a log without groups
   std::string fault = {};      ///< "" for an anomaly
-  std::vector<std::string> columns = {};  ///< those that contribute most to an anomaly
-  bool is_open = false;                   ///< it lasts until the newest row
-  bool is_answered = false;               ///< by the table of periods beside the log
-  bool is_summary = false;                ///< it stands for several alarms
-  bool is_unmarkable = false;             ///< its job reads no periods, or its rows have no dates
+  std::vector<AlarmCause> causes = {};
+  bool is_open = false;        ///< it lasts until the newest row
+  bool is_answered = false;    ///< by the table of periods beside the log
+  bool is_summary = false;     ///< it stands for several alarms
+  bool is_unmarkable = false;  ///< its job reads no periods, or its rows have no dates
 
   bool operator==(const BoardAlarm&) const = default;
 };

@@ -34,7 +34,11 @@ void absorb(const BoardAlarm& later, BoardAlarm& summary) {
   summary.seen_s = std::max(summary.seen_s, later.seen_s);
   summary.rows += std::min(later.rows, std::numeric_limits<std::uint32_t>::max() - summary.rows);
   if (summary.group != later.group) summary.group.clear();
-  if (summary.fault != later.fault) summary.fault.clear();
+  if (summary.fault != later.fault) {
+    summary.fault.clear();
+    summary.causes.clear();
+  }
+  for (AlarmCause& cause : summary.causes) cause = {cause.column};
   summary.is_summary = true;
   summary.is_open = summary.is_open || later.is_open;
   summary.is_answered = summary.is_answered && later.is_answered;

@@ -85,7 +85,8 @@ Bytes header_of(const Hello& m) {
       m.data.lines_left_out, optional_of(m.data.held_out), magnitude, target_magnitude, m.late,
       m.job_version, sizes, m.data.row_interval_ms, m.takes_models, directions, direction_units,
       empty_tenths, m.data.only_recall, m.data.slow_rows,
-      static_cast<std::uint8_t>(m.data.left_out_percent), m.far, job_digests, m.has_offers);
+      static_cast<std::uint8_t>(m.data.left_out_percent), m.far, job_digests, m.has_offers,
+      m.data.has_unreadable_times);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -347,6 +348,7 @@ Result<Message> read(const fb::Hello& t) {
   m.data.empty_tenths = numbers_of(t.empty_tenths());
   m.data.only_recall = t.only_recall();
   m.data.slow_rows = t.slow_rows();
+  m.data.has_unreadable_times = t.unreadable_times();
   m.data.left_out_percent = std::min<std::uint32_t>(t.left_out_percent(), 100);
   if (auto sound = read_directions(t, m.data.mean.size(), m.data.directions); !sound)
     return sound.error();

@@ -2,7 +2,7 @@
 
 boards/ has logs with a column of labels, and later.csv later rows with all faults. logs/ has logs without labels, of
 pumps that run at different levels, each with one short fault and its table of periods. june/ has later logs of these
-pumps, with all faults."""
+pumps, with all faults. history/ has half a year of them, with a row every ten minutes."""
 
 import random
 from datetime import datetime, timedelta
@@ -33,13 +33,15 @@ def make_rows(pump: str, start: datetime, states: list[str]) -> str:
     return "".join(rows)
 
 
-def write_marked_log(path: Path, start: datetime, days: int, faults: list[tuple[str, int, str]]) -> None:
-    """A row every minute. Each fault has its start, its minutes and its name, and a line in the table of periods."""
+def write_marked_log(path: Path, start: datetime, days: int, faults: list[tuple[str, int, str]],
+                     step: int = 1, unmarked: int = 0) -> None:
+    """A row every `step` minutes. Each fault has its start, its minutes and its name. All but the last `unmarked` ones
+    have a line in the table of periods."""
     draw = random.Random(f"{path.stem} {start}")
     periods = [(datetime.fromisoformat(begin), timedelta(minutes=minutes), name) for begin, minutes, name in faults]
     rows = ["time,flow,pressure,current,vibration\n"]
     speed = 1.0
-    for minute in range(days * 24 * 60):
+    for minute in range(0, days * 24 * 60, step):
         time = start + timedelta(minutes=minute)
         state = next((name for begin, length, name in periods if begin <= time < begin + length), "normal")
         speed += 0.3 * (1 - speed) + draw.gauss(0, 0.01)
@@ -50,7 +52,7 @@ def write_marked_log(path: Path, start: datetime, days: int, faults: list[tuple[
     path.parent.mkdir(exist_ok=True)
     path.write_text("".join(rows))
     lines = [f"{begin:%Y-%m-%d %H:%M},{begin + length:%Y-%m-%d %H:%M},{name}\n" for begin, length, name in periods]
-    path.with_suffix(".labels").write_text("from,to,label\n" + "".join(lines))
+    path.with_suffix(".labels").write_text("from,to,label\n" + "".join(lines[:len(lines) - unmarked]))
 
 
 Path("boards").mkdir(exist_ok=True)
@@ -67,3 +69,13 @@ for name, period in (("east", ("2026-03-04 14:05", 35, "clog")), ("north", ("202
     write_marked_log(Path("june", name + ".csv"), datetime(2026, 6, 1), 2,
                      [("2026-06-01 08:00", 60, "clog"), ("2026-06-01 20:00", 60, "leak"),
                       ("2026-06-02 08:00", 60, "bearing")])
+
+# North's bearing of June is too short for an alarm, and nobody has noticed the last fault of each pump.
+for name, faults in {
+        "east": [("2026-01-14 14:05", 240, "clog"), ("2026-04-09 03:00", 600, "leak"),
+                 ("2026-05-23 11:30", 180, "clog"), ("2026-03-20 09:00", 90, "clog")],
+        "north": [("2026-02-07 23:40", 300, "leak"), ("2026-03-27 08:10", 900, "clog"),
+                  ("2026-06-11 17:00", 20, "bearing"), ("2026-05-04 12:00", 60, "leak")],
+        "west": [("2026-02-19 06:15", 270, "bearing"), ("2026-04-28 19:45", 1500, "bearing"),
+                 ("2026-06-02 05:20", 420, "leak"), ("2026-06-20 10:00", 10, "clog")]}.items():
+    write_marked_log(Path("history", name + ".csv"), datetime(2026, 1, 1), 181, faults, 10, 1)

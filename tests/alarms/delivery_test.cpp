@@ -138,8 +138,8 @@ TEST_CASE("an alarm that goes on after its answer is as urgent as a new one", "[
   const std::int64_t first = link.minutes;
   link.raise(run_at(first, 4), true);
   link.step();
-  link.desk.put(
-      "east", *link.desk.with_mark("east", {.from = minute(first), .to = minute(first + 4)}, kNow));
+  link.desk.put("east", *link.desk.with_marks(
+                            "east", {{.from = minute(first), .to = minute(first + 4)}}, kNow));
   const std::size_t before = link.notices;
   link.raise(run_at(first, 6), true);
   link.step();

@@ -27,7 +27,7 @@ std::vector<BoardAlarm> many_runs(std::size_t count, std::int64_t first = 0) {
 }
 
 void add_mark(AlarmDesk& desk, const MarkOrder& order) {
-  const auto book = desk.with_mark("east", typed(order), kNow);
+  const auto book = desk.with_marks("east", {typed(order)}, kNow);
   REQUIRE(book);
   desk.put("east", *book);
 }

@@ -58,7 +58,7 @@ TEST_CASE("a full journal merges old alarms by days, and loses no row", "[alarms
 TEST_CASE("odd names and clocks of a log never spoil a message", "[alarms]") {
   AlarmJournal journal({"j"});
   BoardAlarm run = run_at(0, 3, std::string(1000, 'x'));
-  run.columns = {"a\x1b[2J", "\xff"};
+  run.causes = {{"a\x1b[2J"}, {"\xff"}};
   run.to.offset_min = 120;
   journal.add(run, -5);
   run = run_at(100, 3);
@@ -67,7 +67,7 @@ TEST_CASE("odd names and clocks of a log never spoil a message", "[alarms]") {
   const auto alarms = over_wire(BoardAlarms{0, {journal.alarms()}}).jobs.at(0).alarms;
   REQUIRE(alarms.size() == 1);
   CHECK(alarms[0].is_unmarkable);
-  CHECK(alarms[0].columns == std::vector<std::string>{"a?[2J", "?"});
+  CHECK(causes_text(alarms[0].causes) == "a?[2J, ?");
 }
 
 }  // namespace signet::alarm_tests

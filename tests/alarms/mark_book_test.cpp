@@ -79,7 +79,7 @@ TEST_CASE("a restored list stays in doubt after a new mark, if its board sends n
 TEST_CASE("revoking ends an open mark where the board's log has ended", "[alarms]") {
   const LogTime present{1000 * kNow, 60};
   AlarmDesk desk;
-  desk.put("east", *desk.with_mark("east", {.from = minute(10), .label = "clog"}, kNow));
+  desk.put("east", *desk.with_marks("east", {{.from = minute(10), .label = "clog"}}, kNow));
   const std::uint64_t open = desk.book("east").marks.marks.at(0).number;
   LogTime end{present.clock_ms};
   SECTION("the board has told its newest row") {

@@ -64,7 +64,7 @@ class MarkWorld {
     Mark mark{.from = minute(10 * slot), .to = minute(10 * slot + 5)};
     mark.label = std::array{"clog", "normal", ""}.at(dice_() % 3);
     mark.is_withdrawn = dice_() % 4 == 0;
-    const auto book = desk_.with_mark("east", mark, now_s_);
+    const auto book = desk_.with_marks("east", {mark}, now_s_);
     REQUIRE((book || mark.is_withdrawn));
     if (!book) return;
     desk_.put("east", *book);

@@ -30,7 +30,7 @@ AlarmBook full_book(std::int64_t now) {
                           "",
                           {"flow", "pressure", "current"}});
     if (i % 7 != 0) continue;
-    if (auto book = desk.with_mark("", {.from = from, .to = to, .label = "clog"}, now))
+    if (auto book = desk.with_marks("", {{.from = from, .to = to, .label = "clog"}}, now))
       desk.put("", *std::move(book));
   }
   desk.receive("", {now, {job}}, now);

@@ -11,7 +11,7 @@ from workbench import Workbench, main
 
 AGENT = str(Path(sys.argv[1], "../agent/signet-agent").resolve())
 HEADER = "Zeit,Wärme,Gerät\n"
-REMEDIES = r"; save the file as UTF-8, or name its encoding, .* data\.encoding .* --encoding"
+REMEDIES = r"; save the file as UTF-8, or name its encoding, .* data\.encoding`.* --encoding"
 
 
 def lines(first: int, count: int) -> str:
@@ -44,7 +44,7 @@ class Encodings(Workbench):
         self.save("log.csv", HEADER + lines(0, 400), "cp1252")
         done = self.signet("init", "log.csv", "--label", "Gerät", "--encoding", "windows-1252")
         self.assertNotIn("encoding", done.stdout)
-        self.assertRegex(done.stderr, r'encoding = "windows-1252" .* agent\.toml')
+        self.assertRegex(done.stderr, r"signet set BOARD data\.encoding windows-1252")
         self.write("job.toml", done.stdout)
         self.assertRegex(self.signet("simulate", "job.toml", "--data", "log.csv", code=4).stderr, REMEDIES)
         self.train("cp1252", "--encoding", "windows-1252")

@@ -52,8 +52,16 @@ class Examples(Workbench):
         plain = self.signet("evaluate", "plain.north.safetensors", "june/north.csv").stdout
         self.assertRegex(plain, r"bearing .* 0\.0 %\n +clog .* 0\.0 %\n +leak .* 100\.0 %\n")
 
+    def test_the_backtest_has_the_table_and_the_picture_of_the_manual(self) -> None:
+        self.run_example("pumps", slice(1, 2))
+        shown = (ROOT / "docs/faults.md").read_text().split("```text\n")[1].split("\n\n")[0]
+        self.assertIn(shown, self.outputs[-1])
+        drawn, stored = (re.findall(r'class="result".*>(.*)<', path.read_text())
+                         for path in (self.folder / "alarms.svg", ROOT / "docs/figures/alarms.svg"))
+        self.assertEqual((len(drawn), drawn), (3, stored))
+
     def test_each_pump_learns_the_faults_of_the_others(self) -> None:
-        rows = self.run_example("pumps", slice(1, None))
+        rows = self.run_example("pumps", slice(2, None))
         for log in (self.folder / "boards").iterdir():
             self.assertEqual(len({row["state"] for row in csv.DictReader(log.read_text().splitlines())}), 2)
         later = list(csv.DictReader((self.folder / "later.csv").read_text().splitlines()))
@@ -71,8 +79,9 @@ class Examples(Workbench):
         self.assertEqual(self.logs[2].count("the shared model"), 1)
 
     def test_readme_shows_the_pumps(self) -> None:
-        shown = (ROOT / "README.md").read_text().split("<!-- example-test: pumps -->\n```sh\n")[1].split("```")[0]
-        self.assertIn("python3 make_data.py\n" + shown, (ROOT / "examples/pumps/README.md").read_text())
+        for name in "pumps", "backtest":
+            shown = (ROOT / "README.md").read_text().split(f"<!-- example-test: {name} -->\n```sh\n")[1].split("```")[0]
+            self.assertIn("python3 make_data.py\n" + shown, (ROOT / "examples/pumps/README.md").read_text())
 
     def test_sounds(self) -> None:
         self.check_classes("sounds")

@@ -253,7 +253,7 @@ class Training(Board):
                                     ("history", "a.labels", f"from,to,label\n{FROM}Z,{TO}Z,clog\n"),
                                     ("halls", "a.labels", f"from,to,label,device\n{FROM},{TO},clog,x\n")):
             self.write(f"{folder}/{table}", text.replace("clog", "normal"))
-            self.assertIn("signet-agent label", self.signet("init", folder, "--boards", "--faults").stderr)
+            self.assertIn("signet label", self.signet("init", folder, "--boards", "--faults").stderr)
             self.write(f"{folder}/{table}", text)
             for options in "", "--window 4":
                 self.write("job.toml", self.signet("init", folder, "--boards", "--faults", *options.split()).stdout)

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # ./dev device-test: from packages to voting on a board, in a container that really boots systemd.
 # This file makes the container; what is done in it is in device_steps.sh, device_upgrade.sh, device_earlier.sh,
-# device_readme.sh, device_daily.sh and device_archive.sh.
+# device_readme.sh, device_daily.sh, device_archive.sh and device_remote.sh.
 # Sourced by ./dev, which sets root.
 : "${root:?}" "${package_names:?}"
 
@@ -19,6 +19,7 @@ device_rootfs=  # the system that is booted, never changed
 device_nspawn=  # process that holds the container, as long as it runs
 device_leader=  # the container's first process
 device_name=    # of the container and of its control groups
+device_network= # the network namespace that it shares; "" for one of its own
 device_slow=1   # how much longer waits may be than natively
 
 device_foreign() { [[ $device_arch != "$(dpkg --print-architecture)" ]]; }
@@ -77,7 +78,8 @@ device_hierarchies() {
 
 # Runs in separate control groups, because systemd-nspawn would change those of this shell.
 hold_container() {
-  local hierarchy
+  local hierarchy network=(--private-network)
+  if [[ -n $device_network ]]; then network=("--network-namespace-path=$device_network"); fi
   for hierarchy in $(device_hierarchies); do
     mkdir -p "$hierarchy/$device_name"
     printf '%s' "$BASHPID" >"$hierarchy/$device_name/cgroup.procs"
@@ -85,7 +87,7 @@ hold_container() {
   # systemd 256 and later boot with control groups of version 2 alone.
   if [[ $device_release != bookworm ]]; then export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1; fi
   exec systemd-nspawn -q -D "$device_disk" --boot --register=no --keep-unit \
-    --machine="$device_name" --hostname=board --private-network --resolv-conf=off --timezone=off \
+    --machine="$device_name" --hostname=board "${network[@]}" --resolv-conf=off --timezone=off \
     --console=pipe </dev/null >>"$root/build/device-$device_arch.console.log" 2>&1
 }
 
@@ -187,6 +189,8 @@ prepare_device() {
     fail "./dev device-test takes the container's packages from this system's sources, which must be Debian's"
   ((EUID == 0)) || fail "./dev device-test boots a container, which needs root: sudo ./dev device-test"
   need_packages device
+  # The owner's own key must not sign the packages of a test.
+  export XDG_DATA_HOME=$root/build/device-keys
   run_cross "${device_archive:-$device_arch}" --no-tests
   trap end_device EXIT
   trap 'exit 130' INT

@@ -210,7 +210,7 @@ step_label() {
   to=$(date -u -d "@$((1750000000 + 60 * 3040))" +%Y-%m-%dT%H:%M:%SZ)
   room_rows 3000 40 | awk -F, -v OFS=, '{ $2 += 10; print }' >>"$device_disk/home/pi/log.csv"
   in_home "the job before the first fault needs attention" "signet init /home/pi/log.csv --faults --ignore state --name heat >heat.toml
-    timeout 300 signet start heat.toml --agents 1 --wait | grep 'signet-agent label'"
+    timeout 300 signet start heat.toml --agents 1 --wait | grep 'signet label'"
   in_home "the period cannot be marked" "umask 077; sudo signet-agent label $from $to heater | grep 'marked 40 rows'"
   expect "the table of periods does not belong to the log's owner" [ "$(inside stat -c '%u %a' $table)" = "1000 644" ]
   in_home "doctor does not list the period" "signet-agent doctor | grep -E 'heater +40'"

@@ -35,7 +35,7 @@ is_present() { # PACKAGE: installed in the version of this tree
 
 # Serves the earlier packages instead of the present ones.
 offer_earlier_packages() { # TREE
-  package_tree=$1 make_repository "$device_work/earlier" "$device_work/keys"
+  package_tree=$1 make_repository "$device_work/earlier" "$XDG_DATA_HOME"
   serve_repository "$device_work/earlier"
   run_guide source "$1"
 }

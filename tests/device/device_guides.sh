@@ -46,11 +46,10 @@ repository_line() { # NUMBER FOLDER
   commands_of "$device_guide" packages | sed -n "$1{s/ *#.*//; s# arm64 # $device_arch #; s#~/signet-packages#$2#; p}"
 }
 
-# As the guide makes it, signed with a key that is created for this test.
+# As the guide makes it.
 build_repository() {
   (
     cd "$root" || exit
-    export XDG_DATA_HOME=$device_work/keys
     log_repository bash -c "$(repository_line 1 "$device_work/repository") --no-tests"
   )
 }

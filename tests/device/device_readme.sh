@@ -44,9 +44,7 @@ step_readme() {
     start_as_owner $pump $pump 'signet-agent serve --config agent.toml'
   done
   expect_soon "the boards are not connected" 30 idle_boards_are /home/owner 3
-  # The packaged board has the name of its host.
-  pump=$(inside sh -c 'cd /home/owner && signet agents' | awk '/ idle/ && $1 != "north" && $1 != "west" { print $1 }')
-  as_owner "the fault cannot be marked" "$(readme_line label 1 | sed "s/ east / $pump /")"
+  as_owner "the fault cannot be marked" "$(readme_line label 1)"
   as_owner "the job is not trained" "$(readme_line pumps 1); timeout 900 $(readme_line start 1)"
   in_home "the board has no model" 'signet evaluate /var/lib/signet-agent/model.safetensors /home/owner/june/east.csv'
   for fault in bearing clog leak; do

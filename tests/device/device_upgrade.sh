@@ -103,7 +103,7 @@ expect_undisturbed() { # TEXT PID
 
 # Serves the current packages as described in the guide.
 offer_packages() {
-  make_repository "$device_work/repository" "$device_work/keys"
+  make_repository "$device_work/repository" "$XDG_DATA_HOME"
   cp "$device_work/repository/signet.asc" "$device_disk/root/"
   serve_repository "$device_work/repository"
 }

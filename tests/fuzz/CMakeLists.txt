@@ -2,10 +2,10 @@
 # everywhere else a test gives them their seeds and a few changes of them.
 add_library(signet_fuzz_targets OBJECT
   alarms.cpp control.cpp data.cpp enrolment.cpp frames.cpp media.cpp mqtt.cpp offers.cpp round.cpp session.cpp settings.cpp
-  state.cpp periods.cpp tables.cpp targets.cpp)
+  state.cpp periods.cpp tables.cpp targets.cpp upkeep.cpp)
 target_link_libraries(signet_fuzz_targets
   PUBLIC signet::agent_config signet::agent_follow signet::agent_label signet::agent_record signet::agent_session
-         signet::control signet::coordinator_config
+         signet::agent_upkeep signet::control signet::coordinator_config
          signet::core_input signet::identity signet::model_file signet::pictures signet::persistence signet::round signet::store
   PRIVATE signet_made_networks signet_made_pictures signet::warnings signet::json)
 

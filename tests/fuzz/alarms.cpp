@@ -61,7 +61,18 @@ BoardAlarms some_alarms() {
   const LogTime from{1000 * kNow, 60}, to{1000 * kNow + 60'000, 60};
   return {kNow,
           {{"pumps", 9, {{3, 9, from, to, 5, kNow, "a", "clog"}}},
-           {"odd", 4, {{4, 4, {0}, {1}, 3, kNow, "", "", {"flow", "bar"}, true}}}}};
+           {"odd",
+            4,
+            {{4,
+              4,
+              {0},
+              {1},
+              3,
+              kNow,
+              "",
+              "",
+              {{"flow", Direction::Low, AlarmCurve::of(2, std::vector<float>(20, 1))}, {"bar"}},
+              true}}}}};
 }
 
 MarkOrder some_order() {
@@ -71,7 +82,7 @@ MarkOrder some_order() {
 AlarmDesk some_desk() {
   AlarmDesk desk;
   desk.receive("ada", some_alarms(), kNow);
-  desk.put("ada", *desk.with_mark("ada", *mark_of(some_order()), kNow));
+  desk.put("ada", *desk.with_marks("ada", {*mark_of(some_order())}, kNow));
   return desk;
 }
 
@@ -94,7 +105,7 @@ void fuzz_alarms(ByteView input) {
   if (const auto request = read_alarm_request(to_text(input)); request && *request)
     if (const auto* order = std::get_if<MarkOrder>(&**request))
       if (const auto mark = mark_of(*order))
-        if (const auto book = desk.with_mark("ada", *mark, kNow)) desk.put("ada", *book);
+        if (const auto book = desk.with_marks("ada", {*mark}, kNow)) desk.put("ada", *book);
   if (desk.books() != start.books()) check_desk(desk);
   static_cast<void>(Notices::read(to_text(input)));
   static_cast<void>(read_alarms(to_text(input)));
@@ -116,6 +127,7 @@ std::vector<Bytes> alarms_seeds() {
           bytes_of(Notices().saved_text()),
           encode_book("ada", desk.book("ada")),
           bytes_of(alarm_request_text(some_order())),
+          bytes_of(alarm_request_text(MarkImport{{some_order()}})),
           bytes_of(alarm_request_text(AlarmsQuestion{})),
           bytes_of(alarms_answer(*answer_alarms(sources, {}, kNow))),
           bytes_of(marks_answer(*answer_marks(sources, "ada")))};

@@ -38,6 +38,7 @@ std::span<const FuzzTarget> fuzz_targets() {
       {"enrolment", fuzz_enrolment, enrolment_seeds},
       {"offers", fuzz_offers, offers_seeds},
       {"alarms", fuzz_alarms, alarms_seeds, 4096},
+      {"upkeep", fuzz_upkeep, upkeep_seeds, 4096},
       {"mqtt", fuzz_mqtt, mqtt_seeds, 4096},
   };
   return kAll;

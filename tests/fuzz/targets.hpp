@@ -95,6 +95,8 @@ void fuzz_offers(ByteView input);
 std::vector<Bytes> offers_seeds();
 void fuzz_alarms(ByteView input);
 std::vector<Bytes> alarms_seeds();
+void fuzz_upkeep(ByteView input);
+std::vector<Bytes> upkeep_seeds();
 void fuzz_mqtt(ByteView input);
 std::vector<Bytes> mqtt_seeds();
 

@@ -226,7 +226,7 @@ inline BoardAlarms alarms() {
                            .from = kNoon,
                            .to = kEvening,
                            .rows = 3,
-                           .columns = {"flow", "bar", "amps"},
+                           .causes = {{"flow"}, {"bar"}, {"amps"}},
                            .is_answered = true,
                            .is_unmarkable = true};
   return {1'800'000'060, {{"odd", 5, {anomaly}}, {"pumps", 9, {fault}}}};

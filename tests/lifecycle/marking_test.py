@@ -97,11 +97,11 @@ class Marking(FleetCase):
         self.fleet.serve()
 
     def await_first_fault(self) -> None:
-        self.assertRegex(self.night(), r"run 1 is done, but has no model: no fault .*signet-agent label")
+        self.assertRegex(self.night(), r"run 1 is done, but has no model: no fault .*signet label")
         self.restart_coordinator()
         health = self.fleet.health()
         self.assertEqual((health["healthy"], health["problems"]), (True, []))
-        self.assertIn("signet-agent label", health["text"])
+        self.assertIn("signet label", health["text"])
         self.assertEqual(self.fleet.models(), {})
 
     def mark_highest_alarm(self) -> None:

@@ -797,10 +797,14 @@ test("a phone shows each board's week of alarms, and the command that answers on
     fleet.write("east.labels", "from,to,label\n2026-03-01 14:00,2026-03-01 14:40,<b>clog\n");
     fleet.write("west.csv", pumpLog({ seed: 2, level: 30 }));
     fleet.write("pumps.toml", await fleet.signet("init", "east.csv", "--faults", "--agents", "2", "--name", "pumps"));
-    const agents = ["east", "west"].map((name) => fleet.serveAgent(name));
+    fleet.write("west.toml", 'share_readings = "yes"\n');
+    const agents = [fleet.serveAgent("east"), fleet.serveAgent("west", "--config", "west.toml")];
     await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
     const pages = { phone: await open(fleet.address), laptop: await open(fleet.address, laptop) };
     const page = pages.phone;
+    await go(pages, "Fleet");
+    for (const one of Object.values(pages)) await one.locator("#upgrades summary").click();
+    await shows(pages, "versions", "#upgrades", /west\s+\d+\.\d+\S*\s+Cannot be upgraded: its agent is not the service of a Debian package[^]*signet upgrade FOLDER/);
     await go(pages, "Alarms");
     await shows(pages, "week-quiet", "#alarm-boards", /^east\s+No alarms\s+west\s+No alarms$/);
     await fleet.stop(agents[0]);
@@ -809,6 +813,13 @@ test("a phone shows each board's week of alarms, and the command that answers on
     await shows(pages, "week", "#alarm-boards", /west\s+3 of 3 alarms unanswered[^]*<b>clog\s+unanswered\s+2026-03-09 14:00:00 to 14:39:01 · 40 rows/);
     assert.equal(await page.locator("#alarm-boards b, #alarms-view form").count(), 0);
     await shows(pages, "week-silent", "#silences", /\seast: Not connected/);
+    for (const [column, direction, usual, mean] of [["flow", "low", 31, 23], ["bar", "high", 31, 39]]) {
+      const figure = page.locator(".alarm-list li").first().locator(".readings figure", { hasText: `${column} ${direction}` });
+      assert.match(await figure.innerText(), new RegExp(`${mean}(\\.\\d+)? in the alarm, usually ${usual}`));
+      const [before, during] = [await figure.locator(".before").boundingBox(), await figure.locator(".during").boundingBox()];
+      assert.ok(before.width > 50 && during.width > 50 && before.x < during.x, column);
+      assert.equal(during.y > before.y + before.height / 2, direction === "low", column);
+    }
     // Each bar lies above the name of its day.
     const bars = await page.locator(".week .unanswered").all();
     assert.equal(bars.length, 3);

@@ -17,6 +17,7 @@ class Proxy:
     def __init__(self, port: int | None = None, delay_s: float = 0, is_tunnel: bool = False) -> None:
         self.port, self.delay_s = port, delay_s
         self.bytes = {"up": 0, "down": 0}
+        self.sent: bytearray | None = None  # If a test sets it, it gets all that the boards send.
         self.is_up = threading.Event()
         self.is_up.set()
         self._closed = threading.Event()
@@ -57,6 +58,8 @@ class Proxy:
                     time.sleep(self.delay_s)
                 with self._lock:
                     self.bytes[way] += len(data)
+                    if way == "up" and self.sent is not None:
+                        self.sent += data
                 target.sendall(data)
         with contextlib.suppress(OSError):
             target.shutdown(socket.SHUT_WR)

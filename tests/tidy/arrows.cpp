@@ -141,6 +141,7 @@ const std::set<std::string>& users_of_platform() {
                                              "agent/offers",
                                              "agent/privacy",
                                              "agent/record",
+                                             "agent/upkeep",
                                              "cli",
                                              "coordinator/app",
                                              "coordinator/console",

@@ -95,6 +95,7 @@ for arch in amd64 arm64; do
 done
 mkdir -p "$scratch/unpacked/usr/bin"
 truncate -s 9000000 "$scratch/unpacked/usr/bin/signet-agent"
+check_agent_dependencies() { :; } # There is no real package.
 said=$(PATH=$scratch/bin:$PATH apt_update='' check_agent agent.deb "$scratch/unpacked")
 expect "what ./dev cross says of a large agent" "  signet-agent: program of 9000000 bytes" "$said"
 

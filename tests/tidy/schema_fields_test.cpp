@@ -60,8 +60,10 @@ Fields fields_of_page(std::istream& page) {
 
 /// Any other field needs a row on the page, so that a new one cannot leave a board unnoticed.
 bool is_only_sent_to_boards(const std::string& field) {
-  const Fields tables{"EnrolAnswer", "Welcome",     "Refuse",     "Update",     "SnapshotChunk",
-                      "FileChunk",   "ModelOffers", "ModelOffer", "ModelChunk", "SavedAlarms"};
+  const Fields tables{"EnrolAnswer",   "Welcome",       "Refuse",      "Update",
+                      "SnapshotChunk", "FileChunk",     "ModelOffers", "ModelOffer",
+                      "ModelChunk",    "SavedAlarms",   "UpgradeFile", "UpgradeOffer",
+                      "UpgradePiece",  "SettingChanges"};
   const Fields fields{"Goodbye.best", "Heartbeat.vote_received", "Tensors.buffers_round",
                       "Tensors.matching", "UntrainedState.constants_digest"};
   return fields.contains(field) || tables.contains(field.substr(0, field.find('.')));

@@ -46,6 +46,8 @@ enter_bookworm() { say "step: in bookworm as $*"; }
 make_sysroot() { say "step: sysroot $*"; }
 build_preset() { say "step: build $*"; }
 package() { say "step: package $*"; }
+wants_packages() { [[ $1 != armv6 ]]; }
+lay_public_key() { say "step: key $1"; }
 add_to_repository() { say "step: repository $*"; }
 
 expect_lines() { # TEXT PATTERN...: lines match in this order
@@ -111,17 +113,17 @@ for other in 'debian trixie 2.41' 'ubuntu noble 2.39' 'raspbian bookworm 2.36'; 
   said=$(run_cross armhf --no-tests --repository packages)
   expect_lines "$said" 'install here mmdebstrap debian-archive-keyring gpg$' 'as root .*mkrootfs.sh amd64 ' \
     'in bookworm as 0:0 .* install .*g\+\+-arm-linux-gnueabihf.* lintian' \
-    "in bookworm as $EUID:$(id -g) ./dev cross armhf --no-tests --\$" "repository armhf $root/packages"
+    "in bookworm as $EUID:$(id -g) ./dev cross armhf --laid-key --no-tests --\$" "repository armhf $root/packages"
   [[ $said != *'step: build'* ]] || fail "$other builds packages with its own compiler: $said"
 done
-expect_lines "$(run_cross arm64 --agent-only --no-tests)" ' ./dev cross arm64 --agent-only --$'
+expect_lines "$(run_cross arm64 --agent-only --no-tests)" ' ./dev cross arm64 --laid-key --agent-only --$'
 expect_refusal 'armv6 has one archive' run_cross armv6 --agent-only
-expect_refusal 'a repository has all packages' run_cross arm64 --agent-only --repository packages
-expect_lines "$(run_cross amd64 -- -R vote)" ' ./dev cross amd64 -- -R vote$'
+expect_lines "$(run_cross arm64 --agent-only --repository packages)" 'key arm64' ' --laid-key ' 'repository arm64 .* signet-agent$'
+expect_lines "$(run_cross amd64 -- -R vote)" ' ./dev cross amd64 --laid-key -- -R vote$'
 
 # A Debian 12 that exists is kept, unless it lacks the copyright files from which packages take their notices.
 mkdir -p "$bookworm_rootfs/usr/share/doc/dpkg"
-expect_lines "$(run_cross amd64 --no-tests)" 'as root .*mkrootfs.sh amd64 ' ' ./dev cross amd64 --no-tests --$'
+expect_lines "$(run_cross amd64 --no-tests)" 'as root .*mkrootfs.sh amd64 ' ' ./dev cross amd64 --laid-key --no-tests --$'
 touch "$bookworm_rootfs/usr/share/doc/dpkg/copyright"
 [[ $(run_cross amd64 --no-tests) != *mkrootfs.sh* ]] || fail "a complete Debian 12 is made again"
 rm -r "$bookworm_rootfs"
@@ -145,7 +147,7 @@ expect_refusal 'this is fedora 42' run_cross arm64
 expect_lines "$(SIGNET_PACKAGES=skip run_build release)" 'build release'
 use_system debian trixie 2.41 arm64
 said=$(run_cross arm64)
-expect_lines "$said" 'as root .*mkrootfs.sh arm64 ' ' ./dev cross arm64 --$'
+expect_lines "$said" 'as root .*mkrootfs.sh arm64 ' ' ./dev cross arm64 --laid-key --$'
 [[ $said != *g++-aarch64* ]] || fail "an arm64 machine installs a cross compiler for arm64: $said"
 expect_lines "$(run_cross armhf)" 'install .*g\+\+-arm-linux-gnueabihf'
 expect_refusal 'amd64 are built on an x86-64 machine' run_cross amd64

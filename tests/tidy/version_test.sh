@@ -23,21 +23,21 @@ mkdir -p "$folder/full/cmake"
 cp "$here/../../cmake/archived_commit" "$folder/full/cmake/"
 cp "$here/../../.gitattributes" "$folder/full/"
 git -C "$folder/full" init -q
-expect "0.13.0 " full # no commit yet
+expect "0.14.0 " full # no commit yet
 git -C "$folder/full" add .
 for number in 1 2 3; do git -C "$folder/full" commit -q --allow-empty -m "$number"; done
-expect "0.13.3 $folder/full/.git/logs/HEAD" full
+expect "0.14.3 $folder/full/.git/logs/HEAD" full
 
 git clone -q --depth 1 "file://$folder/full" "$folder/shallow"
-expect "0.13.0+20010909014640 $folder/shallow/.git/logs/HEAD" shallow
+expect "0.14.0+20010909014640 $folder/shallow/.git/logs/HEAD" shallow
 mkdir "$folder/archive" "$folder/bare"
 git -C "$folder/full" archive HEAD | tar -x -C "$folder/archive"
-expect "0.13.0+20010909014640 " archive
-expect "0.13.0 " bare
+expect "0.14.0+20010909014640 " archive
+expect "0.14.0 " bare
 
 if command -v dpkg >/dev/null; then
   previous=0.12.1800
-  for version in 0.13.0 0.13.0+20010909014640 0.13.0+20270101000000 0.13.3 0.13.12 0.13.301; do
+  for version in 0.14.0 0.14.0+20010909014640 0.14.0+20270101000000 0.14.3 0.14.12 0.14.301; do
     dpkg --compare-versions "$previous" lt "$version" || { echo "$version is not later than $previous" && exit 1; }
     previous=$version
   done
@@ -64,7 +64,7 @@ cat >"$folder/find.cmake" <<'FIND'
 include(${BUILD}/signetConfigVersion.cmake)
 message("${PACKAGE_VERSION_COMPATIBLE}")
 FIND
-for case in 0.9:TRUE 0.10:TRUE 0.11:TRUE 0.12:TRUE 0.13:TRUE 0.100:FALSE; do
+for case in 0.9:TRUE 0.10:TRUE 0.11:TRUE 0.12:TRUE 0.13:TRUE 0.14:TRUE 0.100:FALSE; do
   said=$(cmake -D BUILD="$1" -D PACKAGE_FIND_VERSION="${case%:*}" -P "$folder/find.cmake" 2>&1)
   [[ $said == "${case#*:}" ]] || { echo "find_package(signet ${case%:*}) gives $said" && exit 1; }
 done

@@ -22,6 +22,8 @@ lay_out_archive() { # ARCH FOLDER
   for component in agent coordinator cli; do
     DESTDIR=$staged cmake --install "$build" --component $component --prefix /usr --strip >/dev/null
   done
+  # `signet upgrade` only installs packages.
+  rm -rf "$staged"/usr/{libexec,share/keyrings,share/signet-agent/signet-rollback.service,lib/systemd/system/signet-upgrade.*}
   mkdir -p "$2"/{scripts,system/{lib,share}}
   mv "$staged/usr/bin" "$2/libexec"
   mv "$staged/usr/lib/python3/dist-packages" "$2/python"

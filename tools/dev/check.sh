@@ -40,7 +40,7 @@ run_format() {
 
 scripts_of_tree() {
   say dev
-  files_named '*.sh' '.ci/*'
+  files_named '*.sh' '.ci/*' agent/deploy/signet-upgrade
 }
 
 run_shellcheck() {

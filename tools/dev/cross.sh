@@ -99,7 +99,7 @@ build_packages() { # ARCH all|no-tests|agent-only [CTEST ARGUMENT...]
 }
 
 run_cross() { # ARCH [--no-tests | --agent-only] [--repository DIR] [--key KEY] [-- CTEST ARGUMENT...]
-  local arch=${1:-} scope=all repository='' key='' options=()
+  local arch=${1:-} scope=all repository='' key='' has_key='' only='' options=(--laid-key)
   case $arch in
     amd64 | arm64 | armhf | armv6) ;;
     *) fail_usage "./dev cross takes amd64, arm64, armhf or armv6" ;;
@@ -108,7 +108,8 @@ run_cross() { # ARCH [--no-tests | --agent-only] [--repository DIR] [--key KEY] 
   while (($# > 0)); do
     case $1 in
       --no-tests) [[ $scope == agent-only ]] || scope=no-tests ;;
-      --agent-only) scope=agent-only ;;
+      --agent-only) scope=agent-only only=signet-agent ;;
+      --laid-key) has_key=yes ;; # Only for the call below, whose system does not see the owner's key.
       --repository | --key)
         [[ -n ${2:-} ]] || fail_usage "$1 needs a value"
         if [[ $1 == --key ]]; then key=$2; else repository=$(absolute_path "$2"); fi
@@ -122,19 +123,17 @@ run_cross() { # ARCH [--no-tests | --agent-only] [--repository DIR] [--key KEY] 
     esac
     shift
   done
-  [[ -z $key || -n $repository ]] || fail_usage "--key is for --repository DIR"
-  [[ $arch != armv6 || -z $repository ]] || fail_usage "armv6 has an archive, and no packages for a repository"
-  if [[ $scope == agent-only ]]; then
-    [[ $arch != armv6 ]] || fail_usage "armv6 has one archive with all programs; use --no-tests instead of --agent-only"
-    [[ -z $repository ]] || fail_usage "a repository has all packages; use --no-tests instead of --agent-only"
-  fi
+  [[ $arch != armv6 || -z $repository$key ]] || fail_usage "armv6 has an archive, and no packages for a repository"
+  [[ $arch != armv6 || -z $only ]] || fail_usage "armv6 has one archive with all programs; use --no-tests instead of --agent-only"
   require_packaging_system
   [[ $arch != amd64 || $(dpkg --print-architecture) == amd64 ]] || fail "packages for amd64 are built on an x86-64 machine"
+  if is_bookworm; then require_tool cmake; fi
+  if [[ -z $has_key ]] && wants_packages "$arch"; then lay_public_key "$arch" "$key"; fi
   if is_bookworm; then
     build_packages "$arch" "$scope" "$@"
   else
-    [[ $scope == all ]] || options=("--$scope")
+    [[ $scope == all ]] || options+=("--$scope")
     dev_in_bookworm "$(groups_of_preset "$arch") package" cross "$arch" "${options[@]}" -- "$@"
   fi
-  if [[ -n $repository ]]; then add_to_repository "$arch" "$repository" "$key"; fi
+  if [[ -n $repository ]]; then add_to_repository "$arch" "$repository" "$key" "$only"; fi
 }

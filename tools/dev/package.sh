@@ -33,6 +33,7 @@ sum_of_contents() { # ARCH
     find "$root"/build/"$1"/{agent,coordinator,cli} -maxdepth 1 -type f -name 'signet*' -perm -u+x
     find "$root"/{agent,coordinator,cli}/deploy "$root"/{cmake,jobs,python,docs,README.md} -type f
     say "$root/build/$1/CPackConfig.cmake"
+    find "$root/build/$1" -maxdepth 1 -name signet.asc
     say "$root/build/$1/core/platform/signet_launcher"
     say "$root/build/sysroot-$1/.packages"
     find "$root"/tools/{archive,cross,dev/archive.sh,dev/package.sh} -type f
@@ -120,11 +121,22 @@ describe_package() { # DEB
     "$(dpkg-deb -f "$1" Installed-Size)" "$(dpkg-deb -f "$1" Depends)"
 }
 
+# A board that is upgraded from the laptop cannot fetch a library. So the agent may never need one that is not in this
+# file, or a later version; cmake/SignetDependencies.cmake can compile others in.
+check_agent_dependencies() { # DEB
+  local frozen=$root/tests/golden/upkeep/depends name relation version most
+  while read -r name relation version; do
+    grep -qE "^${name//+/[+]}( |\$)" "$frozen" || fail "the agent depends on $name, which boards may lack; see $frozen"
+    most=$(awk -v name="$name" '$1 == name { print $2 }' "$frozen")
+    if [[ -n $relation ]] && dpkg --compare-versions "${version%%+dfsg*}" gt "${most:-0}"; then
+      fail "the agent needs $name $version, but boards may have only ${most:-an earlier one}; see $frozen"
+    fi
+  done < <(dpkg-deb -f "$1" Depends | tr ',|' '\n' | tr -d '()')
+}
+
 check_agent() { # DEB UNPACKED
   say "  signet-agent: program of $(stat -c %s "$2/usr/bin/signet-agent") bytes"
-  if dpkg-deb -f "$1" Depends | grep -qE 'sqlite|curl|http'; then
-    fail "the agent depends on more than a board needs: $(dpkg-deb -f "$1" Depends)"
-  fi
+  check_agent_dependencies "$1"
 }
 
 # Checks that a package has exactly the expected files: dpkg would install one without its unit.
@@ -138,6 +150,8 @@ check_contents() { # NAME UNPACKED
   if [[ $1 == signet-coordinator ]]; then wanted+=(usr/lib/systemd/system/signet-{serve.service,retrain@.{service,timer}}); fi
   if [[ $1 == signet-agent ]]; then
     wanted+=(usr/lib/systemd/system/signet-{trainer,predict@,record@}.service usr/lib/python3/dist-packages/signet.py)
+    wanted+=(usr/libexec/signet-upgrade usr/lib/systemd/system/signet-upgrade.{path,service}
+      usr/share/signet-agent/signet-rollback.service)
   fi
   for file in "${wanted[@]}"; do
     [[ -e $2/$file ]] || fail "the package $1 has no $file"

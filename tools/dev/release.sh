@@ -82,6 +82,8 @@ run_release() { # [--no-tests] [TAG]
   [[ ${1-v$version} == "v$version" ]] || fail "the tag is '$1', but this commit has the version $version; tag it as v$version"
   git -C "$root" diff --quiet HEAD || fail "a release is made from a commit, and this tree has uncommitted changes"
   require_image_builder release
+  # shellcheck disable=SC2034  # lay_public_key reads it.
+  local publishes_packages=yes
   rm -rf "$root/build/dist"
   if ! has_armel; then
     warn "the mirrors no longer have Debian 12's armel, so this release has no archive for armv6"

@@ -6,8 +6,15 @@
 # Of `apt` on a board: deb [signed-by=...] URL stable main
 readonly repository_suite=stable
 
-# Folder of the key that is created without --key, outside the tree and the repository.
-own_key_folder() { printf '%s' "${XDG_DATA_HOME:-${HOME:?}/.local/share}/signet/repository-key"; }
+# Folder of the key that is created without --key, outside the tree and the repository. A container loses its home
+# folder, and build/ may be deleted, so there the key lies in the mounted sources.
+own_key_folder() {
+  if [[ -n ${SIGNET_IN_CONTAINER:-} ]]; then
+    printf '%s' "$root/.signing-key"
+  else
+    printf '%s' "${XDG_DATA_HOME:-${HOME:?}/.local/share}/signet/repository-key"
+  fi
+}
 
 # The fingerprint of the first secret key that fits.
 fingerprint_of() { # GPG_OPTIONS... [KEY]
@@ -21,10 +28,11 @@ end_key_agent() { gpgconf --homedir "$1" --kill gpg-agent 2>/dev/null || true; }
 make_signing_key() { # FOLDER
   mkdir -p "$1"
   chmod 700 "$1"
-  # The key does not expire, because boards with a wrong clock, or after years, must still be upgraded.
+  # The key is dated back and does not expire, because boards with a wrong clock, or after years, must still be upgraded.
   quietly "making a key to sign with" "$root/build/repository-key.log" \
-    gpg --batch --homedir "$1" --passphrase '' --quick-generate-key 'Signet packages' rsa3072 sign never
-  say "its secret part is in $1: keep a copy. Who has it can install programs on your boards."
+    gpg --batch --homedir "$1" --faked-system-time 20200101T000000! --passphrase '' \
+    --quick-generate-key 'Signet packages' rsa3072 sign never
+  say "its secret part is in $1: keep a copy. Without it you cannot upgrade your boards, and who has it can."
 }
 
 # Sets signer, the options that make gpg sign.
@@ -73,7 +81,27 @@ write_index() { # REPOSITORY ARCH
   )
 }
 
-sign() { gpg --yes "${signer[@]}" --digest-algo SHA512 "$@"; } # GPG_ARGUMENT...
+# The signature has the time of the key's last change, because Debian 13 refuses one that seems to come from the future.
+sign() { # GPG_ARGUMENT...
+  local time
+  time=$(gpg --batch "${signer[@]}" --with-colons --list-sigs "${signer[-1]}" 2>/dev/null |
+    awk -F: '$1 ~ /^(pub|sub|sig)$/ && $6 > last { last = $6 } END { print last }')
+  gpg --quiet --yes "${signer[@]}" --faked-system-time "$time!" --digest-algo SHA512 "$@"
+}
+
+# The comment tells `signet upgrade` and the agent which key this is.
+print_public_key() { gpg --batch "${signer[@]}" --armor --no-comments --comment "${signer[-1]}" --export "${signer[-1]}"; }
+
+# Writes the key that the agent's package will trust. With publishes_packages, it gets none.
+lay_public_key() { # ARCH KEY
+  local file=$root/build/$1/signet.asc signer
+  mkdir -p "${file%/*}"
+  rm -f "$file"
+  [[ -z ${publishes_packages:-} ]] || return 0
+  need_packages repository
+  choose_key "$2"
+  (umask 022 && print_public_key >"$file") || fail "gpg did not export the key; see its message above"
+}
 
 # Hashes of all lists, signed: what a board checks before anything else.
 sign_repository() { # REPOSITORY
@@ -88,7 +116,7 @@ sign_repository() { # REPOSITORY
     -o APT::FTPArchive::Release::Patterns::=main/binary-*/Packages* release .) >"$release/Release"
   if ! sign --clearsign -o "$release/InRelease" "$release/Release" ||
     ! sign --armor --detach-sign -o "$release/Release.gpg" "$release/Release" ||
-    ! gpg --batch "${signer[@]}" --armor --export "${signer[-1]}" >"$release/signet.asc"; then
+    ! print_public_key >"$release/signet.asc"; then
     fail "gpg did not sign the repository; see its message above"
   fi
   chmod 644 "$release"/*
@@ -100,16 +128,16 @@ sign_repository() { # REPOSITORY
 }
 
 # Adds the packages of one architecture; those of others, and earlier versions, stay.
-add_to_repository() { # ARCH REPOSITORY KEY
+add_to_repository() { # ARCH REPOSITORY KEY [NAME]
   local arch=$1 folder=$2 signer name
   umask 022
   need_packages repository
   mkdir -p "$folder/pool" || fail "$folder cannot be written to"
   choose_key "$3"
   check_same_key "$folder"
-  for name in $package_names; do cp "$(package_file "$arch" "$name")" "$folder/pool/"; done
+  for name in ${4:-$package_names}; do cp "$(package_file "$arch" "$name")" "$folder/pool/"; done
   write_index "$folder" "$arch"
   sign_repository "$folder"
   [[ -n $3 ]] || end_key_agent "$(own_key_folder)"
-  say "the repository $folder has the packages of $arch; docs/boards.md says how boards use it"
+  say "the repository $folder has the packages of $arch; \`signet upgrade $folder\` sends them to the boards"
 }

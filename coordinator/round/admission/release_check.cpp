@@ -15,7 +15,7 @@ std::optional<Refuse> refusal_of_release(const Hello& hello, const std::string& 
       RefusalReason::Protocol,
       "agent " + names_text({name}) + " runs " + software +
           (is_too_old ? std::string("; this coordinator needs ") + kReleaseOldest +
-                            " or later; upgrade that agent"
+                            " or later; upgrade that agent (`signet upgrade` does from 0.14 on)"
                       : ", which is too new for this coordinator; upgrade the coordinator"),
       {}};
 }

@@ -313,7 +313,7 @@ std::vector<DataKey> make_keys() {
        .since = 10,
        .changes_inputs = true,
        .help = "Encoding of the test data and of all boards' logs, unless they have a byte order "
-               "mark. If boards may differ, set data.encoding in each agent.toml instead, which "
+               "mark. If boards may differ, set it for each board with `signet set` instead, which "
                "overrides this key.",
        .example = R"("windows-1252")",
        .default_text = "UTF-8",

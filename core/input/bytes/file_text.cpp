@@ -66,7 +66,7 @@ bool has_zeros_of_utf16(std::string_view text) {
 
 std::string both_remedies(const std::string& example) {
   return "save the file as UTF-8, or name its encoding, such as " + example +
-         ", in data.encoding of the board's agent.toml, or with --encoding";
+         ", with `signet set BOARD data.encoding`, or with --encoding";
 }
 
 }  // namespace file_text_detail

@@ -10,13 +10,14 @@ namespace signet {
 
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
 MakeStep make_backbone, make_row_interval, make_model_checks, make_resample, make_known_columns,
-    make_periods, make_time_order;
+    make_periods, make_time_order, make_early_end, make_late_samples;
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
     make_row_order, make_windows, make_categories, make_forecast, make_recordings, make_logarithms;
 
 std::span<const FeatureStep> feature_steps() {
   static constexpr FeatureStep kTable[] = {
       {"backbone", make_backbone},
+      {"early_end", make_early_end},
       {"recent", make_recent},
       {"labels", make_labels},
       {"missing", make_missing},
@@ -34,6 +35,7 @@ std::span<const FeatureStep> feature_steps() {
       {"forecast", make_forecast},
       {"model_checks", make_model_checks},
       {"logarithms", make_logarithms},
+      {"late_samples", make_late_samples},
   };
   return kTable;
 }

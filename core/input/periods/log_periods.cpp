@@ -199,12 +199,15 @@ std::string LogPeriods::doubt_of_end(const Period& period) const {
   if (is_normal(period))
     return place + ": the period marks every new row as " + quoted_text(period.label) + until +
            ", so it hides all later alarms, and their faults are learned as normal; repeat "
-           "`signet-agent label` with its start, its class, and an end within the log";
+           "`signet label` or `signet-agent label` with its start, its class, and an end within "
+           "the log";
   const std::int64_t days = ms_between(period.from, *newest_) / kMsPerDay;
   if (days < kOpenDaysMax || rows_of(period) == 0) return "";
   return place + ": the period is still going on after " + std::to_string(days) +
          " days, and covers every new row" + until +
-         "; if it is over, repeat `signet-agent label` with its start, its end and its class";
+         "; if it is over, repeat `signet label` or `signet-agent label` with its start, its end "
+         "and "
+         "its class";
 }
 
 std::vector<std::string> LogPeriods::remarks(bool is_selection) const {

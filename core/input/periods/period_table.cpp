@@ -13,6 +13,7 @@
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/input/bytes/composed_text.hpp"
 #include "core/input/bytes/file_text.hpp"
+#include "core/input/periods/log_times.hpp"
 #include "core/input/periods/period_files.hpp"
 #include "core/input/periods/period_times.hpp"
 #include "core/input/table/csv_number.hpp"
@@ -232,6 +233,15 @@ Error other_file(const std::string& path, const std::string& problem, std::strin
   return error_in({path}, ErrorKind::Mismatch, problem, remedy, Cause::UnreadablePeriods);
 }
 
+Result<PeriodTable> before_end(Result<PeriodTable> table, const std::optional<LogTime>& end) {
+  if (!table || !end) return table;
+  std::erase_if(table->periods, [&end](const Period& one) { return is_from(*end, one.from); });
+  for (Period& period : table->periods)
+    if (!period.to || is_from(*end, *period.to))
+      period.to = time_after(period.from, ms_between(log_time(period.from), *end));
+  return table;
+}
+
 }  // namespace period_table_detail
 
 Result<PeriodTable> parse_period_table(ByteView bytes, const std::string& path,
@@ -274,7 +284,7 @@ Result<PeriodTable> read_period_table(const std::string& path, const DataSpec& s
   while (bytes.size() <= kTableBytesMax) {
     const auto piece = stream->next();
     if (!piece) return of_table(piece.error());
-    if (piece->empty()) return parse_period_table(bytes, path, spec, origin);
+    if (piece->empty()) return before_end(parse_period_table(bytes, path, spec, origin), files.end);
     bytes.insert(bytes.end(), piece->begin(), piece->end());
   }
   return other_file(path, "has more than 4 MiB, which is the limit of a table of periods",

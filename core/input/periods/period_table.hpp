@@ -34,7 +34,7 @@ Result<PeriodTable> parse_period_table(ByteView bytes, const std::string& path,
                                        const DataSpec& spec,
                                        PeriodOrigin origin = PeriodOrigin::Owner);
 
-/// The same for a file. Also fails with Missing or Denied.
+/// The same for a file, up to DataFiles::end. Also fails with Missing or Denied.
 Result<PeriodTable> read_period_table(const std::string& path, const DataSpec& spec,
                                       const DataFiles& files);
 

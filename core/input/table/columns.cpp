@@ -161,8 +161,9 @@ class ColumnFinder {
           "the table has one line for each reading, instead of one column for each sensor",
           "to combine the readings into rows, set data.interval to a duration such as \"5min\"");
     if (taken_)
-      taken_ = mismatch("the " + what + " column " + quoted_text(name) + " is not in the header",
-                        remedy_of_absent(role), Cause::ColumnNotInHeader);
+      taken_ = lacking_column(
+          name, mismatch("the " + what + " column " + quoted_text(name) + " is not in the header",
+                         remedy_of_absent(role), Cause::ColumnNotInHeader));
     return 0;
   }
 
@@ -346,6 +347,7 @@ class ColumnFinder {
                       quoted_text(names_[*choice.other]) +
                       "; set data.time_column to use another column");
     } else if (choice.other && spec_.series.windows()) {
+      reading_.found.notes.has_unreadable_times = true;
       reading_.remark("column " + quoted_text(names_[*choice.other]) +
                       " has no readable times, so the rows are used in file order and gaps in time "
                       "are not detected; set data.time_column to the name of the time column");

@@ -163,9 +163,11 @@ Result<ReadingColumns> find_reading_columns(const TableStart& start, const DataS
   };
   const auto place_of = [&](const std::string& name) {
     const auto at = std::ranges::find(names, name);
-    if (at == names.end())
+    if (at == names.end() && found) {
       lack("the column " + quoted_text(name) + " is not in the header",
            "correct the job or the header", Cause::ColumnNotInHeader);
+      found = lacking_column(name, found.error());
+    }
     return static_cast<std::size_t>(at - names.begin());
   };
   for (const std::string& name : times) columns.times.push_back(place_of(name));

@@ -48,13 +48,14 @@ Status TimeJoiner::begin(Reading& reading, TableStart& start) {
   pattern_ = TimePattern::parse(reading.spec.table.time_from).value_or(TimePattern());
   if (!pattern_.parts.empty()) places_ = places_in(start.header);
   if (places_.empty() && !seconds_) return {};
-  if (!places_.empty() && places_.size() < pattern_.parts.size())
-    return error_in(
-        start.place(), ErrorKind::Mismatch,
-        "the header lacks a column of data.time_from = " +
-            quoted_text(reading.spec.table.time_from),
-        "the columns are " + names_text(start.header) + ": correct the job or the header",
-        Cause::ColumnNotInHeader);
+  if (const std::string& wanted = reading.spec.table.time_from;
+      !places_.empty() && places_.size() < pattern_.parts.size())
+    return lacking_column(
+        wanted,
+        error_in(start.place(), ErrorKind::Mismatch,
+                 "the header lacks a column of data.time_from = " + quoted_text(wanted),
+                 "the columns are " + names_text(start.header) + ": correct the job or the header",
+                 Cause::ColumnNotInHeader));
   for (std::size_t i = 1; i < places_.size(); ++i) start.header[places_[i]].clear();
   TimeJoiner preview = *this;
   for (TableLine& line : start.below) {

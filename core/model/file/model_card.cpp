@@ -287,14 +287,18 @@ void read_baseline(CardReader& reader, ModelCard& card) {
     reader.malformed("baseline_day", "needs the hour as an input");
 }
 
+std::optional<double> read_share(CardReader& reader, const char* key) {
+  if (reader.find(key) == nullptr) return std::nullopt;
+  const Json json = reader.json(key);
+  const double share = json.is_number() ? json.get<double>() : -1;
+  if (share <= 0 || share >= 1) reader.malformed(key, "is not a number above 0 and below 1");
+  return share;
+}
+
 void read_held_out_errors(CardReader& reader, ModelCard& card) {
   constexpr const char* kErrors = "held_out_errors";
-  if (reader.find("false_alarms") != nullptr) {
-    const Json share = reader.json("false_alarms");
-    card.false_alarms = share.is_number() ? share.get<double>() : -1;
-    if (*card.false_alarms <= 0 || *card.false_alarms >= 1)
-      reader.malformed("false_alarms", "is not a number above 0 and below 1");
-  }
+  card.false_alarms = read_share(reader, "false_alarms");
+  card.fault_probability = read_share(reader, "fault_probability");
   if (reader.find("holdout") != nullptr) {
     const Json share = reader.json("holdout");
     card.holdout = share.is_number() ? share.get<double>() : -1;
@@ -441,6 +445,8 @@ Metadata to_metadata(const ModelCard& card) {
   add_baseline(metadata, card.baseline);
   if (card.false_alarms)
     metadata.emplace_back("false_alarms", print_json(Json(*card.false_alarms)));
+  if (card.fault_probability)
+    metadata.emplace_back("fault_probability", print_json(Json(*card.fault_probability)));
   if (card.holdout > 0) metadata.emplace_back("holdout", print_json(Json(card.holdout)));
   if (const auto& period = card.trained_period)
     metadata.emplace_back("trained_period_ms",

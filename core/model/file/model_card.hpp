@@ -73,8 +73,9 @@ struct ModelCard {
   std::vector<ErrorQuantile> normal_errors;
   /// Only in a board's own model with running inputs. Its scores replace the errors.
   Baseline baseline = {};
-  double holdout = 0;                       ///< of a regression: evaluate.holdout of its job
-  std::optional<double> false_alarms = {};  ///< alarms.false_alarms of its job
+  double holdout = 0;                            ///< of a regression: evaluate.holdout of its job
+  std::optional<double> false_alarms = {};       ///< alarms.false_alarms of its job
+  std::optional<double> fault_probability = {};  ///< alarms.probability of its job
   /// In a board's own regression: the errors that intervals start from, and for a forecast of
   /// changes the time of the newest true value in its data.
   PastErrors held_out_errors = {};

@@ -7,6 +7,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/alarm_cause.hpp"
 #include "core/data/anomaly/running.hpp"
 #include "core/data/derived/derived_names.hpp"
 #include "core/data/derived/logarithms.hpp"
@@ -29,7 +30,6 @@ constexpr double kRiseMax = 10;
 constexpr double kLogarithmRiseMax = 3;
 /// The causes of an alarm are the columns with at least this share of the largest blame.
 constexpr double kCauseShare = 0.25;
-constexpr std::size_t kNamesMax = 3;
 
 /// The column of the table that one of the model's columns comes from.
 std::string table_column(const DataSpec& spec, const std::string& column) {
@@ -165,7 +165,8 @@ std::vector<std::string> Alarms::causes(const Group& group) const {
   std::ranges::stable_sort(order, std::greater(), [&](std::size_t i) { return group.blame[i]; });
   std::vector<std::string> found;
   for (const std::size_t i : order)
-    if (found.size() < kNamesMax && group.blame[i] >= kCauseShare * group.blame[order.front()])
+    if (found.size() < kAlarmCausesMax &&
+        group.blame[i] >= kCauseShare * group.blame[order.front()])
       found.push_back(names_[i]);
   return found;
 }

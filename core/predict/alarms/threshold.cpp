@@ -36,7 +36,16 @@ Status learn_normal(const std::string& path, const PredictIo& io, Predictor& pre
 
 Result<std::optional<double>> find_threshold(const PredictOptions& options, const PredictIo& io,
                                              Predictor& predictor) {
-  if (predictor.card().model.loss != LossKind::Reconstruction) return std::optional<double>();
+  if (predictor.card().model.loss != LossKind::Reconstruction) {
+    // This is no refusal, because predict.env gives its options to the services of all jobs.
+    if (options.false_alarms)
+      io.warn("--false-alarms has no effect, because " + options.model + " is no anomaly model" +
+              (names_faults(predictor.card())
+                   ? "; for fewer alarms of faults, raise alarms.probability in the job, and train "
+                     "again"
+                   : ""));
+    return std::optional<double>();
+  }
   if (options.normal)
     if (auto learned = learn_normal(*options.normal, io, predictor); !learned)
       return learned.error();

@@ -3,101 +3,14 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <map>
+#include <memory>
 #include <utility>
 
-#include "core/base/error.hpp"
-#include "core/base/text.hpp"
-#include "core/input/periods/log_periods.hpp"
+#include "core/input/periods/log_times.hpp"
+#include "core/predict/alarms/normal_errors.hpp"
 
 namespace signet {
-namespace alarm_counts_detail {
-
-/// Whether a row is a fault, by its file and line.
-using Labels = std::map<std::string, std::map<std::uint64_t, bool>>;
-
-struct LabelReader final : SampleSink {
-  Labels labels;
-
-  Status add(const std::string& file, std::vector<float> values,
-             std::span<const SamplePlace> places) override {
-    for (std::size_t i = 0; i < places.size(); ++i)
-      if (!std::isnan(values[i])) labels[file][places[i].line] = values[i] != 0;
-    return {};
-  }
-  /// A broken line has no label, but a word in place of one would falsify the counts.
-  Status add_unreadable(const std::string& /*file*/, const Error& problem) override {
-    if (problem.place.column == 0) return {};
-    return with_remedy(problem,
-                       "labels are 0 or false for a normal row, and 1 or true for a fault");
-  }
-};
-
-Result<Labels> read_labels_of(DataSpec spec, const std::string& column, const Sources& sources,
-                              const DataFiles& files) {
-  if (std::ranges::count(spec.feature_columns, column) > 0)
-    return Error{ErrorKind::Mismatch, "--labels: " + quoted_text(column) +
-                                          " is an input of the model, so it cannot hold the "
-                                          "labels; train again without this column"};
-  spec.feature_columns = {column};
-  std::erase(spec.ignored_columns, column);
-  spec.input.clear();
-  spec.missing_codes.clear();
-  spec.table.categories.clear();
-  spec.series.time_features.clear();
-  spec.series.derive = Derive::None;
-  spec.series.rows = spec.series.step = 1;
-  LabelReader reader;
-  if (auto read = stream_samples(spec, sources, files, reader); !read)
-    return with_prefix("--labels: ", read.error());
-  if (reader.labels.empty())
-    return Error{ErrorKind::Mismatch, "--labels: the column " + quoted_text(column) + " is empty"};
-  return std::move(reader.labels);
-}
-
-enum class Truth { Unknown, Normal, Fault };
-using TruthOf = std::function<Truth(const std::string& file, const SamplePlace& place)>;
-
-TruthOf truth_of_column(Labels labels) {
-  return [labels = std::move(labels)](const std::string& file, const SamplePlace& place) {
-    const auto lines = labels.find(file);
-    if (lines == labels.end() || !lines->second.contains(place.line)) return Truth::Unknown;
-    return lines->second.at(place.line) ? Truth::Fault : Truth::Normal;
-  };
-}
-
-/// Rows outside all periods are normal, and so are those with the label "normal".
-class PeriodTruth {
- public:
-  PeriodTruth(const DataSpec& spec, const std::string& table, const DataFiles& files)
-      : source_{.path = "", .period_tables = {table}},
-        periods_(spec, {&source_, 1}, files, LogPeriods::Use::Labels),
-        problem_(periods_.problem()) {}
-
-  Truth of(const SamplePlace& place) {
-    if (!place.time || !place.time->has_date) return Truth::Unknown;
-    const auto period = periods_.match(finder_, *place.time, place.group);
-    if (!period && problem_) problem_ = period.error();
-    if (!period || (*period != nullptr && (*period)->label.empty())) return Truth::Unknown;
-    return *period == nullptr || periods_.is_normal(**period) ? Truth::Normal : Truth::Fault;
-  }
-
-  const Status& problem() const { return problem_; }
-
-  /// The remarks, after the last sample of `log`.
-  Result<std::vector<std::string>> finish(const std::string& log) const {
-    if (!problem_) return problem_.error();
-    if (!periods_.newest()) return log_without_times(log);
-    if (auto fits = periods_.check_clocks(); !fits) return fits.error();
-    return periods_.remarks();
-  }
-
- private:
-  Source source_;
-  LogPeriods periods_;
-  PeriodFinder finder_ = periods_.finder_of(source_);
-  Status problem_;
-};
+namespace {
 
 /// The area under the ROC curve. Equal scores count half.
 std::optional<double> auc_of(std::vector<float> normal, const std::vector<float>& faulty) {
@@ -112,96 +25,119 @@ std::optional<double> auc_of(std::vector<float> normal, const std::vector<float>
   return halves / 2 / static_cast<double>(normal.size()) / static_cast<double>(faulty.size());
 }
 
-class Counter {
+/// Judges the network's answers with a further sensitivity.
+class OtherSensitivity {
  public:
-  /// Without `truth_of`, all samples count as normal.
-  Counter(TruthOf truth_of, const JudgedSampleVisitor& visit)
-      : truth_of_(std::move(truth_of)), visit_(visit) {}
+  OtherSensitivity(const ModelCard& card, const AlarmCounting& counting, double value)
+      : threshold_(fault_threshold(card, value)), tally_(card, counting.rule) {
+    if (!names_faults(card))
+      alarms_.use(card, threshold_for(card.normal_errors, value), counting.answers.fixed_threshold);
+  }
 
-  AlarmCounts finish() && {
-    counts_.auc = auc_of(std::move(normal_scores_), faulty_scores_);
-    return std::move(counts_);
+  void decide(Predictions& answers, std::span<const SamplePlace> places) {
+    answers.fault_threshold = threshold_;
+    alarms_.apply(answers, places);
+  }
+  AlarmTally& tally() { return tally_; }
+
+ private:
+  std::optional<FaultThreshold> threshold_;
+  Alarms alarms_;
+  AlarmTally tally_;
+};
+
+class AlarmCounter {
+ public:
+  /// `truth` may be null.
+  AlarmCounter(const ModelCard& card, const AlarmCounting& counting, TrueFaults* truth)
+      : counting_(counting),
+        truth_(truth),
+        normal_class_(fault_threshold(card, 0).value_or(FaultThreshold()).normal_class),
+        is_counted_(!counting.from),
+        tally_(card, counting.rule) {
+    for (const double value : counting.sensitivities) others_.emplace_back(card, counting, value);
   }
 
   void add(const AnswerBatch& batch) {
-    const auto& [file, places, inputs, found] = batch;
-    for (std::size_t i = 0; i < places.size(); ++i) {
-      Group& group = groups_[places[i].group];
-      if (places[i].begins_series) group = {};
-      if (found.alarms[i].phase == AlarmPhase::Start) group.alarm = Alarm::Unlabelled;
-      const Truth truth = truth_of_ ? truth_of_(file, places[i]) : Truth::Normal;
-      const bool is_fault = truth == Truth::Fault;
-      if (truth != Truth::Unknown) count(group, found.alarms[i].is_anomaly, is_fault);
-      if (truth != Truth::Unknown && truth_of_) keep_score(found.errors[i], is_fault);
-      if (visit_) visit_({file, places[i], found.errors[i], found.alarms[i], is_fault});
+    known_.clear();
+    for (std::size_t i = 0; i < batch.places.size(); ++i) add(batch, i);
+    if (others_.empty()) return;
+    Predictions answers = batch.answers;
+    answers.readings.clear();  // Their alarms need no causes.
+    for (OtherSensitivity& other : others_) {
+      other.decide(answers, batch.places);
+      for (std::size_t i = 0; i < known_.size(); ++i)
+        other.tally().add(answers, i, batch.places[i], known_[i].first, known_[i].second);
     }
+  }
+
+  std::vector<AlarmCounts> finish() && {
+    std::vector<AlarmCounts> all{std::move(tally_).finish()};
+    all.front().auc = auc_of(std::move(normal_scores_), faulty_scores_);
+    for (OtherSensitivity& other : others_) all.push_back(std::move(other.tally()).finish());
+    for (AlarmCounts& counts : all) counts.has_labels = truth_ != nullptr;
+    return all;
   }
 
  private:
-  enum class Alarm { Unlabelled, False, True };
-  struct Group {
-    Alarm alarm = Alarm::Unlabelled;
-    bool in_event = false, is_found = false;
-  };
-
-  /// A score that is no number is an anomaly, so it ranks highest.
-  void keep_score(double score, bool is_fault) {
-    (is_fault ? faulty_scores_ : normal_scores_)
-        .push_back(static_cast<float>(std::fmin(score, double{std::numeric_limits<float>::max()})));
+  void add(const AnswerBatch& batch, std::size_t i) {
+    static const AlarmState kNone;
+    const auto& [file, places, inputs, found] = batch;
+    const SamplePlace& place = places[i];
+    if (counting_.from && place.time && place.time->has_date)
+      is_counted_ = is_from(*counting_.from, *place.time);
+    const Truth truth = truth_ != nullptr ? truth_->of(file, place) : Truth{Truth::Kind::Normal};
+    known_.emplace_back(truth, is_counted_);
+    const bool is_answered = tally_.add(found, i, place, truth, is_counted_);
+    if (!is_counted_) return;
+    const bool is_fault = truth.kind == Truth::Kind::Fault;
+    const std::size_t classes = found.outputs.size() / found.samples;
+    const double score = found.errors.empty()
+                             ? 1 - double{found.outputs[i * classes + normal_class_]}
+                             : found.errors[i];
+    // A score that is no number is an anomaly, so it ranks highest.
+    if (truth.kind != Truth::Kind::Unknown && truth_ != nullptr)
+      (is_fault ? faulty_scores_ : normal_scores_)
+          .push_back(
+              static_cast<float>(std::fmin(score, double{std::numeric_limits<float>::max()})));
+    if (counting_.visit)
+      counting_.visit({file, place, score, found.alarms.empty() ? kNone : found.alarms[i], is_fault,
+                       is_answered, found.readings_of(i)});
   }
 
-  void count(Group& group, bool is_anomaly, bool is_fault) {
-    ++(is_fault ? counts_.faulty_samples : counts_.normal_samples);
-    if (!std::exchange(group.in_event, is_fault) && is_fault) {
-      ++counts_.events;
-      group.is_found = false;
-    }
-    if (!is_anomaly) return;
-    if (group.alarm == Alarm::Unlabelled) {
-      ++counts_.alarms;
-      ++counts_.false_alarms;
-      group.alarm = Alarm::False;
-    }
-    ++(is_fault ? counts_.faulty_above : counts_.normal_above);
-    if (!is_fault) return;
-    counts_.false_alarms -= std::exchange(group.alarm, Alarm::True) == Alarm::False ? 1 : 0;
-    counts_.events_found += std::exchange(group.is_found, true) ? 0 : 1;
-  }
-
-  TruthOf truth_of_;
-  const JudgedSampleVisitor& visit_;
-  std::map<std::string, Group> groups_;
+  const AlarmCounting& counting_;
+  TrueFaults* truth_;
+  std::size_t normal_class_;
+  bool is_counted_;
+  AlarmTally tally_;
+  std::vector<OtherSensitivity> others_;
+  std::vector<std::pair<Truth, bool>> known_;  // of each sample of a batch, with is_counted_
   std::vector<float> normal_scores_, faulty_scores_;
-  AlarmCounts counts_{.has_labels = truth_of_ != nullptr};
 };
 
-}  // namespace alarm_counts_detail
+}  // namespace
 
-Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& options,
-                                 const Sources& sources, const std::optional<std::string>& labels,
-                                 const DataFiles& files, const JudgedSampleVisitor& visit) {
-  using namespace alarm_counts_detail;
-  const DataSpec spec = input_settings(predictor.card());
-  const auto count_by = [&](TruthOf truth_of, bool needs_times) -> Result<AlarmCounts> {
-    Counter counter(std::move(truth_of), visit);
-    AnswerReader reader(predictor, options, [&](const AnswerBatch& batch) { counter.add(batch); });
-    reader.fill_dead_columns();  // An event that a dead column hides must count as missed.
-    if (auto read = reader.read(sources, files, needs_times); !read) return read.error();
-    return std::move(counter).finish();
-  };
-  if (!labels) return count_by({}, false);
-  if (!names_period_table(*labels, spec, files)) {
-    auto column = read_labels_of(spec, *labels, sources, files);
-    return column ? count_by(truth_of_column(*std::move(column)), false) : column.error();
+Result<std::vector<AlarmCounts>> count_alarms(Predictor& predictor, const Sources& sources,
+                                              const DataFiles& files,
+                                              const AlarmCounting& counting) {
+  std::unique_ptr<TrueFaults> truth;
+  if (counting.labels || counting.uses_marks) {
+    auto read = read_true_faults(predictor.card(), sources, counting.labels, files);
+    if (!read) return read.error();
+    truth = *std::move(read);
   }
-  PeriodTruth truth(spec, *labels, files);
-  if (!truth.problem()) return truth.problem().error();
-  auto counts = count_by(
-      [&](const std::string& /*file*/, const SamplePlace& place) { return truth.of(place); }, true);
-  auto remarks = counts ? truth.finish(sources.files.back().path) : counts.error();
+  AlarmCounter counter(predictor.card(), counting, truth.get());
+  AnswerReader reader(predictor, counting.answers,
+                      [&counter](const AnswerBatch& batch) { counter.add(batch); });
+  reader.fill_dead_columns();  // An event that a dead column hides must count as missed.
+  if (auto read = reader.read(sources, files, truth != nullptr || counting.from); !read)
+    return read.error();
+  std::vector<AlarmCounts> all = std::move(counter).finish();
+  if (truth == nullptr) return all;
+  auto remarks = truth->finish();
   if (!remarks) return remarks.error();
-  counts->remarks = *std::move(remarks);
-  return counts;
+  all.front().remarks = *std::move(remarks);
+  return all;
 }
 
 }  // namespace signet

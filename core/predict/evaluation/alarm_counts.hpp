@@ -1,45 +1,43 @@
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "core/predict/answer_stream.hpp"
+#include "core/predict/evaluation/alarm_tally.hpp"
 
 namespace signet {
 
-/// The alarms on tables, compared with the truth. An event is a stretch of a group's samples that
-/// are labelled as faults. Samples without a label only continue alarms and events.
-struct AlarmCounts {
-  bool has_labels = false;                             ///< otherwise all samples count as normal
-  std::uint64_t normal_samples = 0, normal_above = 0;  ///< and those above the threshold
-  std::uint64_t faulty_samples = 0, faulty_above = 0;
-  /// The chance that a faulty sample scores higher than a normal one; none without both kinds.
-  std::optional<double> auc = {};
-  std::uint64_t alarms = 0;
-  std::uint64_t false_alarms = 0;  ///< whose anomalies are normal samples, and none a fault
-  std::uint64_t events = 0, events_found = 0;  ///< and those with an anomaly
-  std::vector<std::string> remarks = {};       ///< about a table of periods
-};
-
-/// One sample of count_alarms().
+/// A sample that count_alarms() counts.
 struct JudgedSample {
   const std::string& file;
   const SamplePlace& place;
-  double score;
-  const AlarmState& alarm;
+  double score;             ///< for faults, their probability
+  const AlarmState& alarm;  ///< only of anomalies
   bool is_fault;
+  bool is_answered;                 ///< false if a dead column may hide a fault
+  std::span<const float> readings;  ///< see reading_columns()
 };
-using JudgedSampleVisitor = std::function<void(const JudgedSample&)>;
 
-/// Predicts the tables like the command `predict`. The column `labels` has 0 for a normal
-/// row and another number for a fault; `labels` may also be the path of a table of periods. Fails
-/// like stream_samples() and LogPeriods, and with Mismatch or Malformed if the column is an input
-/// of the model, or has words or no labels.
-Result<AlarmCounts> count_alarms(Predictor& predictor, const AnswerOptions& options,
-                                 const Sources& sources, const std::optional<std::string>& labels,
-                                 const DataFiles& files, const JudgedSampleVisitor& visit = {});
+struct AlarmCounting {
+  AnswerOptions answers = {};
+  AlarmFinder::Rule rule = AlarmFinder::Rule::Exact;
+  std::optional<std::string> labels = {};  ///< see read_true_faults()
+  bool uses_marks = false;           ///< without `labels` and this, all samples count as normal
+  std::optional<LogTime> from = {};  ///< earlier samples are not counted
+  /// Further values of alarms.probability, or of alarms.false_alarms for an anomaly model.
+  std::span<const double> sensitivities = {};
+  std::function<void(const JudgedSample&)> visit = {};
+};
+
+/// Predicts the tables like the command `predict`, with a model of faults or an anomaly model with
+/// a threshold. The counts with the model's own sensitivity come first, and then the further ones.
+/// Fails like stream_samples() and read_true_faults().
+Result<std::vector<AlarmCounts>> count_alarms(Predictor& predictor, const Sources& sources,
+                                              const DataFiles& files,
+                                              const AlarmCounting& counting);
 
 }  // namespace signet

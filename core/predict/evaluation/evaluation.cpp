@@ -78,7 +78,7 @@ class Judge {
 
   void count_class(const Predictions& found, std::size_t i) {
     const auto label = static_cast<std::size_t>(batch_.labels[i]);
-    const std::size_t predicted = most_likely(found, i);
+    const std::size_t predicted = class_of(found, i);
     ++result_.classes[label].samples;
     ++result_.classes[predicted].predicted;
     result_.classes[label].correct += label == predicted ? 1 : 0;

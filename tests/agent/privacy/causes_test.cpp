@@ -97,7 +97,10 @@ TEST_CASE("a reader gives the cause and place that a board reports, in a folder 
       INFO(error.message);
       CHECK(error.cause == one.cause);
       CHECK(error.place.file == folder + one.file);
-      CHECK(public_data_error(error).text == with_log(one.sent));
+      // A column that the job names is no secret of the board.
+      CHECK(public_data_error(error).text ==
+            (error.column.empty() ? with_log(one.sent) : one.sent + ": '" + error.column + "'"));
+      CHECK((error.column.empty() || error.column == "a" || error.column == "label"));
       CHECK(is_independent_of_samples(error) == (one.cause == Cause::ColumnNotInHeader));
     }
 }

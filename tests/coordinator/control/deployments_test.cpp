@@ -1057,7 +1057,7 @@ TEST_CASE("an unanswered alarm needs attention until a mark answers it", "[deplo
   CHECK(fleet.problems() == "missing: 'a'; " + alarms);
   SECTION("it is answered") {
     fleet.greet("a", "a");
-    fleet.desk.put("a", *fleet.desk.with_mark("a", {.from = {0}, .to = {{300'000'000}}}, 100));
+    fleet.desk.put("a", *fleet.desk.with_marks("a", {{.from = {0}, .to = {{300'000'000}}}}, 100));
   }
   SECTION("its board is given up") {
     fleet.forget({"a"});

@@ -1,7 +1,6 @@
-#include "coordinator/control/upgrades.hpp"
-
 #include <string>
 
+#include "coordinator/control/migrations.hpp"
 #include "coordinator/control/run_list.hpp"
 #include "coordinator/control/saved_deployments.hpp"
 #include "tests/support/catch.hpp"

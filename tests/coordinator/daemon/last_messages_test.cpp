@@ -32,8 +32,9 @@ struct Loop {
   Lifecycle life{connections, models.deployments(), false, steady_now()};
   WaitingView view{life, nullptr, false, {}};
   Waker waker;
-  AgentPort port{*transport, nullptr, connections, models,
-                 [this](const CoordinatorEvent& event) { dispatch(event); }};
+  UpkeepServer upkeep{*transport, connections, models, steady_now()};
+  AgentPort port{*transport, nullptr, connections,
+                 models,     upkeep,  [this](const CoordinatorEvent& event) { dispatch(event); }};
 
   void dispatch(const CoordinatorEvent& event) {
     life.receive(steady_now(), event);

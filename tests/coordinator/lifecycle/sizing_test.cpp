@@ -261,7 +261,7 @@ TEST_CASE("an idle coordinator refuses an older agent, and offers it no models",
   CHECK((refusal.reason == RefusalReason::Protocol && refusal.serving));
   CHECK(refusal.text ==
         "agent 'attic' runs signet 0.12.1800; this coordinator needs 0.13 or later; upgrade that "
-        "agent");
+        "agent (`signet upgrade` does from 0.14 on)");
   CHECK(fleet.log == refusal.text + "\n");
   CHECK_FALSE(fleet.connections.find("attic")->takes_offers);
 

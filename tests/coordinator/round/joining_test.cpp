@@ -73,7 +73,7 @@ TEST_CASE("an agent of the last release is welcome, and one of an earlier releas
   CHECK(refusal->reason == RefusalReason::Protocol);
   CHECK(refusal->text ==
         "agent 'ada' runs signet 0.12.1800; this coordinator needs 0.13 or later; upgrade that "
-        "agent");
+        "agent (`signet upgrade` does from 0.14 on)");
   CHECK(fixture.warned(refusal->text));
   CHECK(fixture.machine().roster().members().empty());
   hello.job_version = 11;

@@ -324,7 +324,9 @@ TEST_CASE("every feature step passes on unreadable rows, and holds none back fro
   spec.table.categories = {{"wind", {"N"}}};
   spec.table.logarithms = {"x"};
   spec.series.time_features = {TimeFeature::Hour};
-  const DataFiles files;
+  DataFiles files;
+  files.samples_from = LogTime();
+  files.end = LogTime{std::int64_t{1} << 45};
   const std::vector<float> values{1};
   for (const FeatureStep& kind : feature_steps()) {
     // These need later rows or another file.

@@ -50,7 +50,7 @@ TEST_CASE("only an anomaly job has a share of false alarms, which its model keep
   CHECK(card->false_alarms == 0.002);
   const auto refused = parse_job(alarms + model, "x.toml");
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message.contains("only an anomaly job has a threshold"));
+  CHECK(refused.error().message.contains("only for an anomaly job"));
 }
 
 TEST_CASE("a feature can be the logarithm of its column", "[core][job][tables]") {

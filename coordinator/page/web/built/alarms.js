@@ -1,5 +1,6 @@
 import { askAlarms } from "./data.js";
 import { alarmsAddress, byId, command, join, keyed, link, make, prose, setText, shape, update } from "./dom.js";
+import { causeLines } from "./readings.js";
 import { capital, count, signet, typed } from "./words.js";
 const find = byId("alarms-find");
 const more = byId("more-boards");
@@ -29,10 +30,10 @@ function timeLine({ hours, first_day: firstDay, total, unanswered }) {
     figure.append(picture, join("figcaption", "", ...Array.from({ length: days }, (_, day) => dayLabel(firstDay, day))));
     return figure;
 }
-function kindOf({ class: fault, columns, summary }) {
+function kindOf({ class: fault, summary }) {
     if (summary)
         return fault === "" ? "many alarms" : `many alarms of ${fault}`;
-    return fault !== "" ? fault : columns.length === 0 ? "anomaly" : `anomaly in ${columns.join(" + ")}`;
+    return fault !== "" ? fault : "anomaly";
 }
 function commandLine(run, text, words) {
     return join("p", "", make("span", "note", text), command(typed(run, words)));
@@ -46,7 +47,7 @@ function alarmItem(run, alarm, hasCommands) {
     const [day] = alarm.from.split(" ");
     const end = alarm.to.replace(`${day ?? ""} `, "");
     const facts = [`${alarm.from} to ${end}${alarm.open ? ", going on" : ""}`, count(alarm.rows, "row"), alarm.group === "" ? "" : `group ${alarm.group}`, `job ${alarm.job}`];
-    return keyed([alarm.job, alarm.group, alarm.from, alarm.class].join("/"), join("li", "", join("div", "row", make("bdi", "name", kindOf(alarm)), make("bdi", alarm.answered ? "good" : "bad", alarm.state)), make("p", "note", facts.filter((fact) => fact !== "").join(" · ")), ...(alarm.refusal === "" ? [] : [join("p", "wait", ...prose(`The board has refused the last mark: ${alarm.refusal}.`))]), ...(hasCommands ? commandLines(run, alarm) : [])));
+    return keyed([alarm.job, alarm.group, alarm.from, alarm.class].join("/"), join("li", "", join("div", "row", make("bdi", "name", kindOf(alarm)), make("bdi", alarm.answered ? "good" : "bad", alarm.state)), make("p", "note", facts.filter((fact) => fact !== "").join(" · ")), ...causeLines(alarm.causes), ...(alarm.refusal === "" ? [] : [join("p", "wait", ...prose(`The board has refused the last mark: ${alarm.refusal}.`))]), ...(hasCommands ? commandLines(run, alarm) : [])));
 }
 function stateOf({ total, unanswered }) {
     if (total === 0)

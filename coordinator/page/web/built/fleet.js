@@ -2,6 +2,7 @@ import { askFleet } from "./data.js";
 import { byId, make, setText, update } from "./dom.js";
 import { JobCard, listedAtFirst } from "./job.js";
 import { allRuns } from "./runs.js";
+import { showUpgrades } from "./upgrades.js";
 import { count, signet } from "./words.js";
 const find = byId("fleet-find");
 const cards = new Map();
@@ -49,6 +50,7 @@ export async function refreshFleet(run) {
     update(byId("unknown"), status.unknown_boards.map((board) => make("p", "trouble", `Unknown board: ${board} is refused; if it is yours, it needs a new token`)));
     byId("next").hidden = status.state !== "idle";
     setText(byId("start-command"), signet(run, "start job.toml"));
+    showUpgrades(run, fleet.upgrades);
     const list = byId("jobs");
     if (list.children.length !== shown.length || shown.some(([card], i) => list.children[i] !== card.element))
         list.replaceChildren(...shown.map(([card]) => card.element));

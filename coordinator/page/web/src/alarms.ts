@@ -1,6 +1,7 @@
 // The unanswered alarms, and those of the last week: a time line for each board, and the commands that answer them.
 import { askAlarms, type Alarm, type Alarms, type BoardAlarms, type Mood, type Run } from "./data.js";
 import { alarmsAddress, byId, command, join, keyed, link, make, prose, setText, shape, update } from "./dom.js";
+import { causeLines } from "./readings.js";
 import { capital, count, signet, typed } from "./words.js";
 
 const find = byId("alarms-find") as HTMLInputElement;
@@ -34,9 +35,9 @@ function timeLine({ hours, first_day: firstDay, total, unanswered }: BoardAlarms
   return figure;
 }
 
-function kindOf({ class: fault, columns, summary }: Alarm): string {
+function kindOf({ class: fault, summary }: Alarm): string {
   if (summary) return fault === "" ? "many alarms" : `many alarms of ${fault}`;
-  return fault !== "" ? fault : columns.length === 0 ? "anomaly" : `anomaly in ${columns.join(" + ")}`;
+  return fault !== "" ? fault : "anomaly";
 }
 
 function commandLine(run: Run, text: string, words: string): HTMLElement {
@@ -56,6 +57,7 @@ function alarmItem(run: Run, alarm: Alarm, hasCommands: boolean): HTMLElement {
   return keyed([alarm.job, alarm.group, alarm.from, alarm.class].join("/"), join("li", "",
     join("div", "row", make("bdi", "name", kindOf(alarm)), make("bdi", alarm.answered ? "good" : "bad", alarm.state)),
     make("p", "note", facts.filter((fact) => fact !== "").join(" · ")),
+    ...causeLines(alarm.causes),
     ...(alarm.refusal === "" ? [] : [join("p", "wait", ...prose(`The board has refused the last mark: ${alarm.refusal}.`))]),
     ...(hasCommands ? commandLines(run, alarm) : [])));
 }

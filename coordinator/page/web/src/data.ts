@@ -308,7 +308,14 @@ export interface FleetBoard {
   models: FleetModel[];
 }
 
+export interface Upgrades {
+  coordinator: string;
+  matching: number;
+  boards: { name: string; version: string; target: string; state: string; text: string }[];
+}
+
 export interface Fleet {
+  upgrades: Upgrades;
   total: number;
   matching: number;
   connected: number;
@@ -322,6 +329,19 @@ export interface Fleet {
 }
 
 /** As in `signet alarms --json`. */
+export interface Readings {
+  usual: number;
+  mean: number | null;
+  before: (number | null)[];
+  during: (number | null)[];
+}
+
+export interface Cause {
+  column: string;
+  direction: string;
+  readings: Readings | null;
+}
+
 export interface Alarm {
   job: string;
   from: string;
@@ -329,7 +349,7 @@ export interface Alarm {
   rows: number;
   group: string;
   class: string;
-  columns: string[];
+  causes: Cause[];
   open: boolean;
   summary: boolean;
   answered: boolean;

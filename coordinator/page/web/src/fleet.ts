@@ -3,6 +3,7 @@ import { askFleet, type Fleet, type JobHealth, type Mood, type Run, type Status 
 import { byId, make, setText, update } from "./dom.js";
 import { JobCard, listedAtFirst } from "./job.js";
 import { allRuns } from "./runs.js";
+import { showUpgrades } from "./upgrades.js";
 import { count, signet } from "./words.js";
 
 const find = byId("fleet-find") as HTMLInputElement;
@@ -54,6 +55,7 @@ export async function refreshFleet(run: Run): Promise<[Mood, string]> {
   update(byId("unknown"), status.unknown_boards.map((board) => make("p", "trouble", `Unknown board: ${board} is refused; if it is yours, it needs a new token`)));
   byId("next").hidden = status.state !== "idle";
   setText(byId("start-command"), signet(run, "start job.toml"));
+  showUpgrades(run, fleet.upgrades);
   const list = byId("jobs");
   if (list.children.length !== shown.length || shown.some(([card], i) => list.children[i] !== card.element)) list.replaceChildren(...shown.map(([card]) => card.element));
   // Runs without a number were not started by `serve`. A resumed run may have ended after one with a higher number.

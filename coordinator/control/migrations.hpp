@@ -15,19 +15,19 @@ namespace signet {
 /// Turns the deployments of version 1, which releases up to 0.11 wrote, or of version 2 into those
 /// of version 3. restore_histories() adds what only the runs' folders have. Returns false if they
 /// are damaged.
-bool upgrade_deployments(Json& file, std::uint64_t version);
+bool migrate_deployments(Json& file, std::uint64_t version);
 
 /// Completes the results of a state file. Damaged parts stay as they are, for the reader to report.
-void upgrade_results(Json& results);
+void migrate_results(Json& results);
 
 /// The saved ending, or one that follows from the rounds if a release without endings has written
 /// the last of them.
-StoredEnding upgraded_ending(const std::optional<StoredEnding>& saved, const StatusAnswer& status);
+StoredEnding migrated_ending(const std::optional<StoredEnding>& saved, const StatusAnswer& status);
 
 /// Gives a run that is done the outcome of its model, which releases up to 0.6 did not save.
-void upgrade_outcome(StatusAnswer& status);
+void migrate_outcome(StatusAnswer& status);
 
 /// Fills in the recalls of the `last` model if only the results of its evaluation were saved.
-void upgrade_recalls(std::span<const ClassAnswer> evaluated, Coverage& last);
+void migrate_recalls(std::span<const ClassAnswer> evaluated, Coverage& last);
 
 }  // namespace signet

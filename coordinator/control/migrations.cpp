@@ -1,4 +1,4 @@
-#include "coordinator/control/upgrades.hpp"
+#include "coordinator/control/migrations.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -16,11 +16,11 @@
 
 namespace signet {
 
-namespace upgrades_detail {
+namespace migrations_detail {
 
 /// Returns false if `upgrade` does for an entry of the list at `key`. The list may be missing.
 template <typename Upgrade>
-bool upgrade_each(Json& object, const char* key, Upgrade upgrade) {
+bool migrate_each(Json& object, const char* key, Upgrade upgrade) {
   const auto list = object.find(key);
   return list == object.end() || (list->is_array() && std::ranges::all_of(*list, upgrade));
 }
@@ -76,7 +76,7 @@ std::int64_t first_absence(const Json& boards) {
   return first;
 }
 
-bool upgrade_job(Json& job, std::uint64_t last_id) {
+bool migrate_job(Json& job, std::uint64_t last_id) {
   std::uint64_t good_run = 0;
   std::map<std::string, unsigned> numbers;
   FieldReader reader{job, ""};
@@ -108,7 +108,7 @@ std::int64_t end_of_last_run(const Json& file, const std::string& name) {
 }
 
 /// Release 0.8 saved no "last_offer", and erased the start at a rollback.
-bool upgrade_schedule(Json& schedule, const Json& file, std::uint64_t last_id) {
+bool migrate_schedule(Json& schedule, const Json& file, std::uint64_t last_id) {
   std::string job;
   std::int64_t overdue_after_s = 0, started = 0;
   FieldReader reader{schedule, ""};
@@ -227,14 +227,14 @@ bool add_history(Json& job, const Json& file) {
 }
 
 /// Support 1 stood for an agent that knew no offers. The board takes them once it is upgraded.
-bool upgrade_support(Json& board) {
+bool migrate_support(Json& board) {
   if (!board.contains("support")) return false;
   if (board["support"] == 1) board["support"] = 0U;
   return true;
 }
 
 /// Releases up to 0.10 saved only the text of a board's reason, and those up to 0.5 no reason.
-bool upgrade_board_result(Json& board) {
+bool migrate_board_result(Json& board) {
   if (!board.is_object() || board.contains("hindrance")) return true;
   BoardFindings found;
   each_board_finding(found, FieldReader{board, ""});
@@ -244,10 +244,10 @@ bool upgrade_board_result(Json& board) {
   return true;
 }
 
-}  // namespace upgrades_detail
+}  // namespace migrations_detail
 
-bool upgrade_deployments(Json& file, std::uint64_t version) {
-  using namespace upgrades_detail;
+bool migrate_deployments(Json& file, std::uint64_t version) {
+  using namespace migrations_detail;
   std::uint64_t last_id = 0;
   FieldReader reader{file, ""};
   reader("last_id", last_id);
@@ -255,19 +255,19 @@ bool upgrade_deployments(Json& file, std::uint64_t version) {
   for (const char* list : {"jobs", "schedules"}) file.emplace(list, Json::array());
   const bool is_second =
       version == 2 ||
-      (upgrade_each(file, "boards", upgrade_support) &&
-       upgrade_each(file, "jobs", [&](Json& job) { return upgrade_job(job, last_id); }) &&
-       upgrade_each(file, "schedules",
-                    [&](Json& one) { return upgrade_schedule(one, file, last_id); }));
+      (migrate_each(file, "boards", migrate_support) &&
+       migrate_each(file, "jobs", [&](Json& job) { return migrate_job(job, last_id); }) &&
+       migrate_each(file, "schedules",
+                    [&](Json& one) { return migrate_schedule(one, file, last_id); }));
   return is_second &&
-         upgrade_each(file, "jobs", [&file](Json& job) { return add_history(job, file); });
+         migrate_each(file, "jobs", [&file](Json& job) { return add_history(job, file); });
 }
 
-void upgrade_results(Json& results) {
-  upgrades_detail::upgrade_each(results, "boards", upgrades_detail::upgrade_board_result);
+void migrate_results(Json& results) {
+  migrations_detail::migrate_each(results, "boards", migrations_detail::migrate_board_result);
 }
 
-StoredEnding upgraded_ending(const std::optional<StoredEnding>& saved, const StatusAnswer& status) {
+StoredEnding migrated_ending(const std::optional<StoredEnding>& saved, const StatusAnswer& status) {
   if (saved && (saved->how == StoredEnding::How::Open || saved->next_round.value == status.round))
     return *saved;
   StoredEnding ending = saved.value_or(StoredEnding{});
@@ -277,7 +277,7 @@ StoredEnding upgraded_ending(const std::optional<StoredEnding>& saved, const Sta
   return ending;
 }
 
-void upgrade_outcome(StatusAnswer& status) {
+void migrate_outcome(StatusAnswer& status) {
   if (status.state != RunStatus::Done || status.model_outcome != ModelOutcome::None) return;
   // The earliest releases saved only the score of the model that they offered.
   const bool offers_best = !status.best_model.empty() && status.offered_model == status.best_model;
@@ -287,7 +287,7 @@ void upgrade_outcome(StatusAnswer& status) {
   status.model_outcome = is_useful(status.quality) ? ModelOutcome::Useful : ModelOutcome::NotUseful;
 }
 
-void upgrade_recalls(std::span<const ClassAnswer> evaluated, Coverage& last) {
+void migrate_recalls(std::span<const ClassAnswer> evaluated, Coverage& last) {
   if (!last.classes.empty()) return;
   for (const ClassAnswer& one : evaluated)
     last.classes.push_back({one.name, one.samples >= kGroupMin ? one.accuracy : std::nullopt});
