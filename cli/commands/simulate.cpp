@@ -229,10 +229,8 @@ void check_board_options(const SimulateArguments& raw, std::string& errors) {
   refuse(command.trainer && command.plot_path, "--plot",
          "cannot be combined with --trainer, because only the trainer command can read the data",
          errors);
-  refuse(raw.test_from && !command.boards_folder, "--test-from",
-         "needs --boards, because each board is tested on its own log", errors);
-  refuse(raw.test_from && (command.test_path || command.compare), "--test-from",
-         "cannot be combined with --test or --compare", errors);
+  refuse(raw.test_from && (command.test_path || command.compare || command.trainer), "--test-from",
+         "cannot be combined with --test, --compare or --trainer", errors);
   check_plot_option(command.plot_path, errors);
   const std::string file = command.export_path.value_or(".onnx");
   refuse(!file.ends_with(".onnx") && !file.ends_with(".safetensors"), "--export",

@@ -268,6 +268,8 @@ Result<std::vector<BoardPath>> paths_for_backtest(const SimulateCommand& command
   std::vector<BoardPath> used;
   for (std::size_t i = 0; i < paths.size(); ++i) {
     paths[i].later_rows = spans[i].later_rows;
+    // The log of --data is dealt out, and tested with the model of the first board.
+    if (paths[i].name.empty()) paths[i].name = paths[i].path;
     if (spans[i].earlier_rows == 0) {
       log_warning("{} is left out, because it has no row before {}", paths[i].name, date);
       continue;

@@ -69,6 +69,9 @@ class Backtest(LaptopCase):
         self.assertEqual([one & {"found", "true-alarm", "false-alarm", "readings"} for one in strips],
                          [{"readings", "false-alarm"}, {"readings", "found", "true-alarm"}])
 
+        done = self.fleet.signet("simulate", "job.toml", "--data", "logs2/east.csv", "--test-from", DATE)
+        self.assertRegex(done.stdout, r"\nlogs2/east.csv +0 +0 +- +1 ", done.stderr)
+
         counts = self.fleet.ask("evaluate", "m.west.safetensors", "logs2/west.csv", "--plot", "e.svg")["alarms"]
         self.assertEqual((counts["events"], counts["events_found"], counts["median_delay_s"]), (2, 2, 120))
         self.assertIn(b"2 of 2 faults found", content(self.fleet.path("e.svg")))

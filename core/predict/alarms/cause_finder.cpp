@@ -11,7 +11,7 @@ namespace signet {
 namespace {
 
 /// A further cause of a fault is at least this share as far from its usual value as the first.
-constexpr float kCauseShare = 0.25F;
+constexpr float kFurtherCauseShare = 0.25F;
 
 struct Difference {
   std::size_t column = 0;
@@ -129,7 +129,8 @@ std::vector<AlarmCause> AlarmReadings::causes(const ModelCard& card,
   if (!blames.empty()) return causes;
   std::ranges::stable_sort(differences, std::greater(), &Difference::size);
   for (const Difference& one : differences)
-    if (causes.size() < kAlarmCausesMax && one.size() >= kCauseShare * differences.front().size())
+    if (causes.size() < kAlarmCausesMax &&
+        one.size() >= kFurtherCauseShare * differences.front().size())
       causes.push_back(cause_of(one));
   return causes;
 }

@@ -100,7 +100,8 @@ TEST_CASE("a reader gives the cause and place that a board reports, in a folder 
       // A column that the job names is no secret of the board.
       CHECK(public_data_error(error).text ==
             (error.column.empty() ? with_log(one.sent) : one.sent + ": '" + error.column + "'"));
-      CHECK((error.column.empty() || error.column == "a" || error.column == "label"));
+      CHECK(
+          (error.column.empty() || error.message.contains("column '" + error.column + "' is not")));
       CHECK(is_independent_of_samples(error) == (one.cause == Cause::ColumnNotInHeader));
     }
 }
