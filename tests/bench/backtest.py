@@ -28,7 +28,8 @@ def write_logs(folder: Path, boards: int, days: int) -> str:
         for start in starts:
             values[start:start + 60, :2] += (-5, 5)
         lines = ["%s,%.2f,%.2f,%.2f,%.2f\n" % (at, *row) for at, row in zip(times, values.tolist())]
-        for name, part, end in (("all", lines, len(lines)), ("earlier", lines[:half], half), ("later", lines[half:], 0)):
+        parts = {"all": (lines, len(lines)), "earlier": (lines[:half], half), "later": (lines[half:], 0)}
+        for name, (part, end) in parts.items():
             (folder / name).mkdir(exist_ok=True)
             (folder / name / f"b{board}.csv").write_text("time,flow,bar,amps,celsius\n" + "".join(part))
             marks = [f"{times[start]},{times[start + 60]},clog\n" for start in starts if start < end]
@@ -59,7 +60,8 @@ def main() -> None:
             Path("job.toml").write_bytes(job.stdout)
             simulate = [signet, "simulate", "job.toml", "--boards"]
             plain = timed([*simulate, "earlier", "--export", f"{kind[2:]}.safetensors"],
-                          *([signet, "predict", f"{kind[2:]}.b{i}.safetensors", f"later/b{i}.csv"] for i in range(boards)))
+                          *([signet, "predict", f"{kind[2:]}.b{i}.safetensors", f"later/b{i}.csv"]
+                            for i in range(boards)))
             backtest = timed([*simulate, "all", "--test-from", date, "--plot", "alarms.svg"])
             for name, own, other in zip(("clock", "processors"), backtest, plain):
                 print(f"{kind[2:]}, {name}: backtest {own:.1f} s, simulate and predict {other:.1f} s, "

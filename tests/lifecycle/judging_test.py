@@ -116,8 +116,10 @@ class Backtest(LaptopCase):
         for kind, key in (("--faults", "alarms.probability = 0.05\n"), ("--anomalies", "")):
             self.init(kind)
             job = kind.strip("-")
-            write(self.fleet.path("job.toml"), key + content(self.fleet.path("job.toml")).decode().replace('"j"', f'"{job}"'))
-            expected = self.simulate("--test-from", DATE, "--export", "m.safetensors")["backtest"]["boards"][1]["alarms"]
+            path = self.fleet.path("job.toml")
+            write(path, key + content(path).decode().replace('"j"', f'"{job}"'))
+            _, west = self.simulate("--test-from", DATE, "--export", "m.safetensors")["backtest"]["boards"]
+            expected = west["alarms"]
             self.assertGreaterEqual(len(expected), 2)
             earlier, date, later = content(self.fleet.path("logs2", "west.csv")).decode().partition(DATE)
             write(self.fleet.log(job), earlier)
@@ -131,7 +133,8 @@ class Backtest(LaptopCase):
                 causes = [(cause["column"], cause["direction"]) for cause in alarm["causes"]]
                 return alarm["from"], alarm["to"], alarm["rows"], alarm["class"], causes
 
-            self.assertEqual([facts(one) for one in self.await_alarms(job, len(expected))], [facts(one) for one in expected])
+            self.assertEqual([facts(one) for one in self.await_alarms(job, len(expected))],
+                             [facts(one) for one in expected])
 
 
 class Readings(LaptopCase):
@@ -146,7 +149,8 @@ class Readings(LaptopCase):
             shutil.copy(self.west.path, self.fleet.log(board))
             shutil.copy(self.fleet.model("west"), self.fleet.model(board))
             write(self.fleet.path(board, "agent.toml"),
-                  f'name = "{board}"\ncoordinator = "{link.address}"\ndata.path = "{self.fleet.log(board)}"\n{sharing}\n')
+                  f'name = "{board}"\ncoordinator = "{link.address}"\n'
+                  f'data.path = "{self.fleet.log(board)}"\n{sharing}\n')
             self.fleet.switch_on(board)
             self.await_watcher(board)
         size = os.path.getsize(self.west.path)
@@ -167,7 +171,8 @@ class Readings(LaptopCase):
             return {level for level in levels for value in floats_in(sent[board]) if abs(value - level) < 0.06}
 
         self.assertEqual((len(values_on_wire("open")), values_on_wire("closed")), (2, set()))
-        self.assertRegex(self.fleet.signet("alarms", "open").stdout, r"\n  flow +5[45]\S* +4[89]\S* +[▅-█]{16}\|[▁-▅]+\n")
+        self.assertRegex(self.fleet.signet("alarms", "open").stdout,
+                         r"\n  flow +5[45]\S* +4[89]\S* +[▅-█]{16}\|[▁-▅]+\n")
         self.assertRegex(self.fleet.signet("alarms", "closed").stdout, r"clog +unanswered +(flow low|bar high), ")
 
         self.fleet.restart("open")  # Its agent.toml no longer has the key, and the coordinator loses what it had.

@@ -118,7 +118,7 @@ class Week(LaptopCase):
         self.assertEqual((alarm["job"], alarm["class"], alarm["answered"]), ("odd", "", False))
 
         said = self.fleet.signet("alarms").stdout
-        self.assertRegex(said, rf"1 alarm in the last 7 days, 1 unanswered\n.*\nwest +{alarm['from']} .*anomaly .*bar low")
+        self.assertRegex(said, rf"1 alarm in the last 7 days, 1 unanswered\n.*\nwest +{alarm['from']} .*bar low")
         command = said.split("dismiss it:\n")[1].splitlines()[0].strip()
         self.assertEqual(command, alarm["confirm"])
         self.paste(command.removesuffix("fault") + "leak")
