@@ -81,7 +81,7 @@ Status read_span(const DataSpec& spec, const std::string& path, const DataFiles&
     Reading reading{spec, files, {.answers = false, .wants_times = true}};
     return read_rows(reading, sources, span);
   });
-  if (!read) return read;
+  if (!read) return read.error();
   if (span.has_ambiguous_dates)
     return error_in({path}, ErrorKind::Mismatch, "its dates may have the day or the month first",
                     R"(set the order in the job: data.dates = "day_first" or "month_first")");
@@ -146,7 +146,7 @@ Status test_alarms(const SimulateCommand& command, const Job& job, const ReadyFl
     counts[i] = *std::move(found);
     return {};
   });
-  if (!done) return done;
+  if (!done) return done.error();
   backtest.key = of_faults ? "alarms.probability" : "alarms.false_alarms";
   for (const double value : values) backtest.sensitivities.push_back({value});
   const SeriesSpec& series = job.data.series;

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2016  # the shell in the container expands these
 # ./dev upgrade-test: `signet upgrade` with real packages. The laptop and each board are containers that boot systemd,
 # and share one network. Sourced by ./dev, which sets root.
-: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}" "${device_installed?}" "${device_release?}"
+: "${root:?}" "${device_arch?}" "${device_work?}" "${device_disk?}" "${device_leader?}" "${device_installed?}" "${device_release?}" "${device_network?}"
 
 readonly remote_boards='east:amd64 north:arm64 west:amd64'
 readonly machine_variables=(device_{work,disk,arch,rootfs,nspawn,leader,name,slow,network})
@@ -79,8 +79,8 @@ step_remote_fleet() {
   begin_step "a laptop and three boards, which get their packages as in the README"
   start_machine laptop amd64
   cp "$(package_file amd64 signet)" "$(package_file amd64 signet-coordinator)" "$device_disk/srv/"
-  run_in "$device_disk/root" /usr/bin/python3 "$root/examples/pumps/make_data.py"
-  cp -r "$device_disk/root/logs" "$remote_scratch/"
+  run_in "$remote_scratch" /usr/bin/python3 "$root/examples/pumps/make_data.py"
+  cp -r "$remote_scratch/logs" "$device_disk/root/"
   in_home "the coordinator does not start" "apt-get install -y /srv/*.deb; $(commands_of docs/boards.md coordinator | tail -n +2)"
   network=/proc/$device_leader/ns/net
   for board in $remote_boards; do
@@ -100,8 +100,8 @@ step_remote_signatures() {
   local folder
   begin_step "another key is refused by the command, and by the board if the laptop lies about it"
   laptop_folder strange
-  (XDG_DATA_HOME=$remote_scratch/strange-keys && add_later_agent "$folder" amd64 1strange)
-  expect_refusal "another key" 'nothing was sent.*another key' signet upgrade /root/strange east
+  XDG_DATA_HOME=$remote_scratch/strange-keys add_later_agent "$folder" amd64 1strange
+  expect_refusal "another key" 'nothing was sent.*another key' sh -c 'signet upgrade ~root/strange east'
   cp "$root/build/amd64/signet.asc" "$folder/"
   on_laptop "the forged folder is not sent" 'signet upgrade strange east'
   expect_upgrade east 'refused: the repository is not signed'
@@ -171,7 +171,7 @@ step_remote_upgrade() {
   on_laptop "the boards do not train" 'signet init logs --boards --faults --name pumps >job.toml
     timeout 900 signet start job.toml --rounds 100 --wait
     [ "$(signet models | grep -c current)" = 3 ]'
-  expect_refusal "an older package" 'nothing was sent.*older' signet upgrade /root/deaf east
+  expect_refusal "an older package" 'nothing was sent.*older' sh -c 'signet upgrade ~root/deaf east'
   end_step
 }
 

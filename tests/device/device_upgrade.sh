@@ -40,10 +40,7 @@ log_repository() { # COMMAND...
 
 # An APT repository of the packages that exist, signed with a key that is created for this test.
 make_repository() { # FOLDER KEYS
-  (
-    export XDG_DATA_HOME=$2
-    log_repository add_to_repository "$device_arch" "$1" ""
-  )
+  XDG_DATA_HOME=$2 log_repository add_to_repository "$device_arch" "$1" ""
 }
 
 device_server=

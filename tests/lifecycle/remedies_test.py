@@ -187,7 +187,7 @@ class Remedies(FleetCase):
         self.add("b", text=rows(1500, 1).replace("state", "status"))
         said = self.night()
         self.assertRegex(said, "'b' had this job.*data.paths.j")
-        self.run_command(said)
+        self.run_command(re.findall("`signet forget .*`", said)[0])
         self.assertNotIn("had this job", self.night())
 
     def test_a_crashed_trainer_is_repaired(self):
@@ -219,12 +219,16 @@ class Remedies(FleetCase):
         self.write_job(ALL, {"name": '"k.2"', "data.label": '"mood"', "round.agents": "1"})
         said = self.night(FAILED)
         self.assertIn("[data.paths]", self.fleet.agents["a"].text())
-        (line,) = re.findall(r'`(".*" = )"PATH"` into the table \[data.paths\] at the end of agent.toml', said)
-        write(self.fleet.path("moods.csv"), rows(1500, 4).replace("state", "mood"))
+        (command,) = re.findall("`signet (set [^`]*)`", said)
         self.fleet.switch_off("a")
-        with open(self.fleet.path("a", "agent.toml"), "a", encoding="utf-8") as file:
-            file.write(f'[data.paths]\n{line}"{self.fleet.path("moods.csv")}"\n')
+        os.mkdir(self.fleet.path("a", "data", "moods"))
+        write(self.fleet.path("a", "data", "moods", "log.csv"), rows(1500, 4).replace("state", "mood"))
+        settings = self.fleet.path("a", "agent.toml")
+        write(settings, content(settings).decode().replace("/data/log.csv", "/data"))
         self.fleet.switch_on("a")
+        self.fleet.ask(*shlex.split(command.replace("BOARD", "a").replace("PATH", "moods")))
+        wait_for("the setting", lambda: self.fleet.ask("set", "a")["settings"][0]["state"] == "applied", 0.05)
+        self.fleet.await_boards()
         self.fleet.ask("start", "job.toml", "--rounds", "100000000")
         self.assertEqual([one["remedy"] for one in self.fleet.health("k.2")["problems"] if one["remedy"]],
                          ["Wait for the result of run 3, which has begun."])

@@ -27,7 +27,7 @@ users_files() {
   ln -s start.safetensors linked.signet
 }
 agent_files() {
-  files 0123456789abcdef.{backbone,features} live/model.windows.{error,intervals,alarms,lock} model.{marks,periods,windows.periods}
+  files 0123456789abcdef.{backbone,features} live/model.windows.{error,intervals,alarms,lock} model.{marks,settings,periods,windows.periods}
   files 0123456789abcdef.records
   files agent.address model.windows.{start,frozen}
   files agent.name data.cache data-0123456789abcdef.new model.onnx model.windows.onnx "model.$date.onnx" model.safetensors.new-12-0

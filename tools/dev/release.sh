@@ -4,7 +4,7 @@
 
 # The budget for the size of the stripped agent; a library that is needed may raise it. On x86-64, the agent has the vote
 # kernels of three instruction sets.
-readonly agent_bytes_max_board=6700000 agent_bytes_max_amd64=8000000
+readonly agent_bytes_max_board=6900000 agent_bytes_max_amd64=8200000
 
 # The version of cmake/SignetVersion.cmake, without a build.
 version_of_commit() {

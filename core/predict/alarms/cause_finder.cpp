@@ -12,6 +12,8 @@ namespace {
 
 /// A further cause of a fault is at least this share as far from its usual value as the first.
 constexpr float kFurtherCauseShare = 0.25F;
+/// Its mean is also so many standard errors away, because that of a few rows scatters by chance.
+constexpr float kNoiseErrors = 3;
 
 struct Difference {
   std::size_t column = 0;
@@ -128,8 +130,9 @@ std::vector<AlarmCause> AlarmReadings::causes(const ModelCard& card,
   }
   if (!blames.empty()) return causes;
   std::ranges::stable_sort(differences, std::greater(), &Difference::size);
+  const float noise = kNoiseErrors / std::sqrt(static_cast<float>(samples_));
   for (const Difference& one : differences)
-    if (causes.size() < kAlarmCausesMax &&
+    if ((causes.empty() || one.size() >= noise) && causes.size() < kAlarmCausesMax &&
         one.size() >= kFurtherCauseShare * differences.front().size())
       causes.push_back(cause_of(one));
   return causes;

@@ -45,16 +45,17 @@ AlarmTally::AlarmTally(const ModelCard& card, AlarmFinder::Rule rule)
 /// The finder needs dates, so samples without one are a minute apart.
 const SamplePlace& AlarmTally::with_date(const SamplePlace& place) {
   constexpr std::int64_t kMinuteMs = 60'000;
+  const SamplePlace* dated = &place;
   if (place.time && has_date(place)) {
     counts_.has_dates = true;
     time_ = *place.time;
-    return place;
+  } else {
+    if (!counts_.has_dates) time_ = time_after(time_, kMinuteMs);
+    dated = &(dated_ = place);
+    dated_.time = time_;
+    if (counts_.has_dates && rule_ == AlarmFinder::Rule::Calm) dated_.time.reset();
   }
-  if (!counts_.has_dates) time_ = time_after(time_, kMinuteMs);
-  dated_ = place;
-  dated_.time = time_;
-  if (counts_.has_dates && rule_ == AlarmFinder::Rule::Calm) dated_.time.reset();
-  return dated_;
+  return *dated;
 }
 
 void AlarmTally::follow_event(Group& group, const SamplePlace& place, const Truth& truth,

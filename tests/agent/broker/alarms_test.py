@@ -60,14 +60,12 @@ class Alarms(BrokerScene):
         self.wait_for_notice("off")
         for rows, is_clogged in (20, True), (4, False), (20, True):
             self.append(rows, is_clogged)
-        start = self.wait_for_notice("start")
-        causes = {"causes": start["causes"], "directions": ["low", "low"]}
-        self.assertCountEqual(start["causes"], ["flow", "bar"])
-        self.assertEqual(start,
+        causes = {"causes": ["flow"], "directions": ["low"]}
+        self.assertEqual(self.wait_for_notice("start"),
                          {"alarm": "start", "from": stamp(1060), "to": None, "class": "clog", "rows": 3, **causes})
         self.append(100)
         end = stamp(1103).removesuffix("0") + "1"
-        self.assertEqual({**self.wait_for_notice("end"), "causes": start["causes"]},
+        self.assertEqual(self.wait_for_notice("end"),
                          {"alarm": "end", "from": stamp(1060), "to": end, "class": "clog", "rows": 40, **causes})
         self.wait_for_words(subscriber, '"end"')
         self.assertEqual([line.split()[0] for line in subscriber.text().splitlines()][1:], [TOPIC] * 3)
