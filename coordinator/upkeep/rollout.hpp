@@ -76,9 +76,9 @@ class Rollout {
   /// A message of the board has come over a new connection.
   void connect(const std::string& board);
   void disconnect(const std::string& board);
-  void take_report(Instant now, const std::string& board, UpgradeReport report);
+  void take_report(Instant now, const std::string& name, UpgradeReport report);
   /// Returns false if the board may not have this piece now.
-  bool take_request(Instant now, const std::string& board, const UpgradeRequest& request);
+  bool take_request(Instant now, const std::string& name, const UpgradeRequest& request);
   /// The coordinator's machine has slept.
   void wake(Instant now);
   void set_run(bool is_open) { is_due_ |= std::exchange(has_run_, is_open) != is_open; }

@@ -35,7 +35,7 @@ class SettingDesk {
   Status set(const std::string& board, const Setting& setting);
   /// A message of the board has come over a new connection.
   void connect(const std::string& board);
-  void take_report(Instant now, const std::string& board, std::vector<Setting> settings);
+  void take_report(Instant now, const std::string& name, std::vector<Setting> settings);
   void rename(const std::string& from, const std::string& to);
   void forget(const std::string& board);
 

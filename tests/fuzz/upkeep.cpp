@@ -69,7 +69,7 @@ void fuzz_upkeep(ByteView input) {
     give_to_board(*message);
     give_to_coordinator(*message, {});
   }
-  const std::string_view text = to_text(input);
+  const std::string text = to_text(input);
   if (const auto saved = read_upkeep_text(text)) give_to_coordinator(UpgradeRequest(), *saved);
   static_cast<void>(read_upkeep_request(text));
   static_cast<void>(read_upgrades(text));

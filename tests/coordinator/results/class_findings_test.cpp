@@ -178,7 +178,7 @@ TEST_CASE("a low recall of a fault names the harmless causes, and then unmarked 
   REQUIRE(unmarked != std::string::npos);
   CHECK(text.find("ests ") < unmarked);
   CHECK(text.find("generous ends") < unmarked);
-  CHECK((text.find("signet label") != std::string::npos) == job.data.label_column.empty());
+  CHECK(text.contains("signet label") == job.data.label_column.empty());
 }
 
 TEST_CASE("a model that calls most normal samples a fault gets a warning",

@@ -51,6 +51,7 @@ TEST_CASE("faults are found, missed or late, and alarms are true, false or unkno
   CHECK(counts.median_delay_ms() == 270'000);
   using enum CountedAlarm::Verdict;
   std::vector<CountedAlarm::Verdict> verdicts;
+  verdicts.reserve(counts.alarm_list.size());
   for (const CountedAlarm& one : counts.alarm_list) verdicts.push_back(one.verdict);
   CHECK(verdicts == std::vector{True, False, Unknown, True});
   CHECK(counts.alarms == 3);
@@ -86,7 +87,8 @@ TEST_CASE("a further sensitivity counts as a model with that probability does", 
     REQUIRE(card);
     CHECK(card->fault_probability == kValues.at(i));
     CHECK(all.at(i + 1).events_found == 2 - i);
-    CHECK(counts_of(values, periods, {}, std::move(model)).at(0).events_found == 2 - i);
+    const auto own = counts_of(values, periods, {}, std::move(model));
+    CHECK(own.at(0).events_found == 2 - i);
   }
 }
 
