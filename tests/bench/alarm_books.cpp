@@ -28,7 +28,7 @@ AlarmBook full_book(std::int64_t now) {
                           static_cast<std::uint32_t>(start),
                           "pump " + std::to_string(i % 4),
                           "",
-                          {"flow", "pressure", "current"}});
+                          {{"flow"}, {"pressure"}, {"current"}}});
     if (i % 7 != 0) continue;
     if (auto book = desk.with_marks("", {{.from = from, .to = to, .label = "clog"}}, now))
       desk.put("", *std::move(book));

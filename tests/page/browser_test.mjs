@@ -574,6 +574,7 @@ async function compareWithCommands(fleet, pages, state) {
   await shows(pages, state, "#run-view", new RegExp(`${status.round.toLocaleString("en")} of ${status.rounds.toLocaleString("en")} rounds[^]*took part`));
   for (const page of Object.values(pages)) {
     assert.equal(await text(page, "h1"), `Run ${listed.id}: ${listed.job}`);
+    await soon("the page's next look", async () => (await text(page, "#state")) !== "in review");
     assert.equal(await text(page, "#state"), listed.good ? "finished" : "withheld");
     assert.ok((await text(page, "#waiting")).includes(`Voting rule: ${status.rule}`));
     for (const [title, value, digits] of [["Learning rate", status.rate, 3], ["Training loss", status.train_loss, 4]]) {
