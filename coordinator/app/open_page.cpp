@@ -125,7 +125,12 @@ void OpenedPage::show_rounds(Store& store) const {
 }
 
 void OpenedPage::wait_for_viewers() const {
-  constexpr Duration kBetweenLooks = std::chrono::milliseconds(2500);
+  // A page asks every two seconds, unless its device is busy, and then asks for its view's details.
+  constexpr Duration kBetweenLooks = std::chrono::milliseconds(2500),
+                     kGoneAfter = std::chrono::seconds(15);
+  const Instant begun = steady_now();
+  while (feed->is_awaited(steady_now(), kGoneAfter) && steady_now() < begun + kGoneAfter)
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
   if (feed->requested_within(steady_now(), 2 * kBetweenLooks))
     std::this_thread::sleep_for(kBetweenLooks);
 }

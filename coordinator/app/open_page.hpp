@@ -28,8 +28,8 @@ struct OpenedPage {
   std::vector<std::string> links() const;
   /// Replaces the rounds in the feed by those of `store`.
   void show_rounds(Store& store) const;
-  /// Gives open pages time to fetch the final state. Waits at most two seconds, the interval of
-  /// their requests, and not at all if no page is open.
+  /// Gives open pages time to fetch the final state. Waits less than twenty seconds, and not at
+  /// all if no page is open.
   void wait_for_viewers() const;
 };
 

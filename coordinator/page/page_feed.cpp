@@ -143,12 +143,23 @@ void PageFeed::publish(std::shared_ptr<PageSnapshot> made, Instant now, bool las
   shown_.notify_all();
 }
 
-SharedPageSnapshot PageFeed::snapshot(Instant now, Duration patience) {
-  {
-    const std::lock_guard lock(mutex_);
-    looked_at_ = now;
-  }
-  return read(now, patience);
+SharedPageSnapshot PageFeed::snapshot(Instant now, Duration patience, const std::string& viewer) {
+  constexpr std::size_t kViewersMax = 64, kViewerBytesMax = 32;
+  SharedPageSnapshot found = read(now, patience);
+  const std::lock_guard lock(mutex_);
+  looked_at_ = now;
+  if (viewer.empty() || viewer.size() > kViewerBytesMax) return found;
+  awaiting_[viewer] = now;
+  if (found != nullptr && found->is_final) awaiting_.erase(viewer);
+  if (awaiting_.size() > kViewersMax)
+    awaiting_.erase(
+        std::ranges::min_element(awaiting_, {}, [](const auto& one) { return one.second; }));
+  return found;
+}
+
+bool PageFeed::is_awaited(Instant now, Duration time) const {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::any_of(awaiting_, [&](const auto& one) { return now < one.second + time; });
 }
 
 SharedPageSnapshot PageFeed::read(Instant now, Duration patience) {

@@ -4,6 +4,7 @@
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <vector>
@@ -82,10 +83,14 @@ class PageFeed {
   /// A snapshot that is at most kFreshFor old at `now`. If the loop does not provide one within
   /// `patience`, returns the last one, or null if there is none.
   SharedPageSnapshot read(Instant now, Duration patience);
-  /// The same for a request of a browser, which requested_within() counts.
-  SharedPageSnapshot snapshot(Instant now, Duration patience);
+  /// The same for a request of a browser. An open page names itself as `viewer`.
+  SharedPageSnapshot snapshot(Instant now, Duration patience, const std::string& viewer = "");
+
   /// True if there was a request within the last `time`.
   bool requested_within(Instant now, Duration time) const;
+
+  /// True if a page has made a request within the last `time`, and lacks the final state.
+  bool is_awaited(Instant now, Duration time) const;
 
  private:
   void publish(std::shared_ptr<PageSnapshot> made, Instant now, bool last);
@@ -116,6 +121,8 @@ class PageFeed {
   bool over_ = false;
   Instant latest_at_ = Instant::min();
   std::optional<Instant> looked_at_;
+  std::map<std::string, Instant>
+      awaiting_;  // the pages without the final state, and their last look
 };
 
 }  // namespace signet

@@ -289,7 +289,8 @@ void PageServer::answer_allowed(mg_connection* connection, const std::string& pa
                                                     "/metrics"};
   if (std::ranges::count(kRoutes, path) == 0)
     return send_error(connection, {ErrorKind::Missing, "not found; the page is at /"});
-  const SharedPageSnapshot snapshot = feed_.snapshot(steady_now(), kPatience);
+  const SharedPageSnapshot snapshot =
+      feed_.snapshot(steady_now(), kPatience, field(connection, "viewer").value_or(""));
   if (snapshot == nullptr)
     return send_error(connection, {ErrorKind::Unavailable, "the coordinator is still starting"});
   if (path == "/metrics")

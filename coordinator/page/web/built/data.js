@@ -41,8 +41,9 @@ async function ask(path) {
         throw new NoAnswer(text, response.status);
     return JSON.parse(text);
 }
+const viewer = Math.random().toString(36).slice(2);
 export async function askRun(id) {
-    return (await ask(id === null ? "data/run" : `data/run?id=${encodeURIComponent(id)}`));
+    return (await ask(id === null ? `data/run?viewer=${viewer}` : `data/run?id=${encodeURIComponent(id)}`));
 }
 export async function askFleet(selection) {
     return (await ask(`data/fleet?${new URLSearchParams(selection).toString()}`));

@@ -423,8 +423,11 @@ async function ask(path: string): Promise<unknown> {
 }
 
 /** The run with this id; null: the current one. */
+// A coordinator that ends with its run waits until each open page has seen the result.
+const viewer = Math.random().toString(36).slice(2);
+
 export async function askRun(id: string | null): Promise<Run> {
-  return (await ask(id === null ? "data/run" : `data/run?id=${encodeURIComponent(id)}`)) as Run;
+  return (await ask(id === null ? `data/run?viewer=${viewer}` : `data/run?id=${encodeURIComponent(id)}`)) as Run;
 }
 
 export async function askFleet(selection: { job: string; find: string; count: string } | { name: string }): Promise<Fleet> {
