@@ -15,6 +15,7 @@
 #include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/sampler.hpp"
+#include "core/model/adam.hpp"
 
 namespace signet {
 namespace adaptation_detail {
@@ -27,31 +28,8 @@ constexpr double kRate = 0.001, kWarmUp = 0.05;
 constexpr double kPrior = 3, kDecayMax = 0.001;
 // A copy is broken if its loss on so many batches is_higher() than that of the shared model.
 constexpr std::size_t kBatchesCompared = 16;
-
-/// Kingma and Ba (2015), Algorithm 1, with a short memory for the few steps.
-class Adam {
- public:
-  explicit Adam(std::size_t size) : mean_(size), square_(size) {}
-
-  void begin_step(double rate) {
-    power1_ *= double{kBeta1};
-    power2_ *= double{kBeta2};
-    rate_ = static_cast<float>(rate * std::sqrt(1 - power2_) / (1 - power1_));
-  }
-  /// The amount to subtract from parameter i.
-  float change(std::size_t i, float gradient) {
-    mean_[i] += (1 - kBeta1) * (gradient - mean_[i]);
-    square_[i] += (1 - kBeta2) * (gradient * gradient - square_[i]);
-    return rate_ * mean_[i] / (std::sqrt(square_[i]) + kEpsilon);
-  }
-
- private:
-  static constexpr float kBeta1 = 0.9F, kBeta2 = 0.99F, kEpsilon = 1e-8F;
-
-  std::vector<float> mean_, square_;
-  double power1_ = 1, power2_ = 1;
-  float rate_ = 0;
-};
+// Adam needs a short memory for so few steps.
+constexpr float kBeta2 = 0.99F;
 
 /// Rises at first, and falls to 0 over the second half.
 double rate_of(std::size_t step, std::size_t steps) {
@@ -155,10 +133,12 @@ class Adapter {
     const auto decay =
         static_cast<float>(std::min(kPrior / static_cast<double>(count_), kDecayMax));
     std::vector<float> x(shared.begin(), shared.end());
-    Adam adam(gradient_.size());
+    Adam adam(gradient_.size(), kBeta2);
     const auto update = [&](std::size_t offset, std::size_t place, std::size_t size) {
-      for (std::size_t i = offset; i < offset + size; ++i, ++place)
-        x[i] -= adam.change(place, gradient_[place] + decay * (x[i] - shared[i]));
+      const auto gradient = std::span(gradient_).subspan(place, size);
+      for (std::size_t i = 0; i < size; ++i)
+        gradient[i] += decay * (x[offset + i] - shared[offset + i]);
+      adam.update(place, gradient, std::span(x).subspan(offset, size));
     };
     for (std::size_t step = 0; step < steps; ++step) {
       if (const auto loss = loss_of(step, x, scale); !loss) return loss.error();

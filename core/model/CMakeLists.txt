@@ -1,5 +1,5 @@
 add_library(signet_model STATIC
-  external.cpp external_tensors.cpp frozen_part.cpp losses.cpp network.cpp pipeline.cpp shape.cpp
+  adam.cpp external.cpp external_tensors.cpp frozen_part.cpp losses.cpp network.cpp pipeline.cpp shape.cpp
   untrained_state.cpp
   layers/activations.cpp layers/average_pool.cpp layers/conv2d.cpp layers/dense.cpp layers/dropout.cpp
   layers/flatten.cpp layers/layer.cpp layers/max_pool.cpp layers/ramps.cpp layers/window.cpp

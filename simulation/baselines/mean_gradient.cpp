@@ -2,6 +2,7 @@
 #include <cmath>
 #include <vector>
 
+#include "core/model/adam.hpp"
 #include "simulation/baselines/methods.hpp"
 
 namespace signet {
@@ -53,26 +54,15 @@ class HeavyBall final : public MeanGradient {
 
 class AdamMethod final : public MeanGradient {
  public:
-  explicit AdamMethod(Cohort& cohort)
-      : MeanGradient(cohort), first_(cohort.dimension()), second_(cohort.dimension()) {}
+  explicit AdamMethod(Cohort& cohort) : MeanGradient(cohort), adam_(cohort.dimension(), 0.999F) {}
 
  private:
   void step(float rate, std::span<const float> gradient, std::span<float> x) override {
-    constexpr float beta1 = 0.9F, beta2 = 0.999F, epsilon = 1e-8F;
-    ++steps_;
-    // Corrections for moments that started at 0, equal for all coordinates.
-    const auto correction1 = static_cast<float>(1 - std::pow(double{beta1}, steps_));
-    const auto correction2 = static_cast<float>(1 - std::pow(double{beta2}, steps_));
-    for (std::size_t i = 0; i < x.size(); ++i) {
-      const float g = gradient[i];
-      first_[i] = beta1 * first_[i] + (1 - beta1) * g;
-      second_[i] = beta2 * second_[i] + (1 - beta2) * g * g;
-      x[i] -= rate * (first_[i] / correction1) / (std::sqrt(second_[i] / correction2) + epsilon);
-    }
+    adam_.begin_step(double{rate});
+    adam_.update(0, gradient, x);
   }
 
-  double steps_ = 0;
-  std::vector<float> first_, second_;
+  Adam adam_;
 };
 
 }  // namespace
