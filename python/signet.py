@@ -1153,8 +1153,8 @@ class _Untrained:
     """The entries of a state_dict besides the trained parameters and BatchNorm's statistics.
 
     Those in `saved` go into the model file. The others are too large for it, or no plain tensors.
-    They must never change, and the file has their digest. Values that the training has changed may
-    hold samples, so they only leave the board if their name is in `may_leave`.
+    They must never change, and the file has their digest. Buffers, and values that the training has
+    changed, may contain samples, so they only leave the board if their name is in `may_leave`.
     """
 
     def __init__(self, model: torch.nn.Module, shared: Iterable[str] = ()) -> None:
@@ -1202,9 +1202,30 @@ class _Untrained:
         self._in_run = set(values)
         self._changing_in_run = {entry["name"] for entry in state["changing"]}
         self.changing |= self._changing_in_run
+        self._check_constants([name for name in self.saved
+                               if name not in self.changing and not _is_parameter(entries[name])], values)
         with _keeping_values(self._model, self.staying()):
             _set_values(self._model, values)
             self.saved.update((name, _array(entries[name])) for name in values)
+
+    def _check_constants(self, buffers: Sequence[str], values: Mapping[str, Array]) -> None:
+        """A program may have filled these buffers from the board's data. `values` are those of the run."""
+        filled = [name for name in buffers if not _is_blank(self.saved[name])]
+        lacking = [name for name in filled if name not in values and name not in self.may_leave]
+        if lacking:
+            _refuse(f"the run's model lacks the buffers {_listed(lacking)}, whose values would have to leave "
+                    "the board. Fill them before signet.save() writes model.start. If they may reach all "
+                    "boards, list them in `shared`; if each board has its own, register them with persistent=False")
+        other = [name for name in filled if name in values and not _are_close(self.saved[name], values[name])]
+        unset = [name for name in other if _is_blank(values[name])]
+        if unset:
+            _refuse(f"the run's model has only zeros or ones in the buffers {_listed(unset)}, which would replace "
+                    "this program's values. Fill them before signet.save() writes model.start; if each board "
+                    "has its own, register them with persistent=False")
+        replaced = [name for name in other if name not in self.may_leave]
+        if replaced:
+            _warn(f"the values of the run's model replace this program's in the buffers {_listed(replaced)}; if "
+                  "each board has its own, register them with persistent=False")
 
     def reset(self) -> None:
         """Gives the changing tensors the values of the run's model."""
@@ -1403,6 +1424,16 @@ def _is_parameter(tensor: torch.Tensor) -> bool:
 
 def _are_same(one: Array, other: Array) -> bool:
     return one.shape == other.shape and one.tobytes() == other.tobytes()
+
+
+def _are_close(one: Array, other: Array) -> bool:
+    """True if they may be the same values in two precisions."""
+    return one.shape == other.shape and bool(np.allclose(one, other, rtol=1e-2, equal_nan=True))
+
+
+def _is_blank(values: Array) -> bool:
+    """True for the usual values of a buffer that has not been filled."""
+    return bool((values == 0).all() or (values == 1).all())
 
 
 def _replace(tensor: torch.Tensor, values: Array) -> None:

@@ -148,8 +148,10 @@ def train():
     if crashes:
         os.remove("crash")
     model = model_of(case["layers"], 100 + board)
-    signet.train(model, loss, data, held_out=rows(case["seed"], 60), rounds=70 if crashes else None,
-                 shared=[name for name in model.state_dict() if name.endswith((".level", ".calls"))])
+    shared = [name for name in model.state_dict() if name.endswith((".level", ".calls"))]
+    if os.path.exists("shares constants"):
+        shared += [name for name, _ in model.named_buffers() if name in model.state_dict() and not name.endswith(".rows")]
+    signet.train(model, loss, data, held_out=rows(case["seed"], 60), rounds=70 if crashes else None, shared=shared)
 
 
 def without_untrained_tensors(path):
@@ -203,6 +205,7 @@ stop.rounds = {rounds}
                     signet.save(model_of(layers, seed), "start.safetensors")
                     if seed == 2:
                         without_untrained_tensors("start.safetensors")
+                        Path("shares constants").touch()
                     keys = 'vote.feedback = "rotated"' if at == LAYERS_IN_MODEL else ""
                     self.simulate(layers, seed, 6 if keys else 25, keys)
 

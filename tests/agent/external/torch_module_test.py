@@ -604,6 +604,26 @@ class OwnBuffers(unittest.TestCase):
         with self.assertRaisesRegex(ValueError, "shared lists row, .*state_dict"):
             signet.train(model, F.cross_entropy, (X, Y), rounds=0, shared=["row"])
 
+    def test_a_constant_buffer_is_neither_sent_nor_overwritten_in_silence(self):
+        def adopt(in_file, shared=()):
+            """The program has filled its buffer with a row of the data."""
+            start, model = nn.Linear(5, 2), nn.Linear(5, 2)
+            start.register_buffer("row", in_file)
+            model.register_buffer("row", X[0].clone())
+            untrained = signet._Untrained(model, shared)
+            untrained.adopt(signet._Untrained(start).describe())
+            return model.row.tolist(), [entry["name"] for entry in untrained.describe()["constants"]]
+
+        with self.assertRaisesRegex(ValueError, "lacks the buffers .?row"):
+            adopt(None)
+        for blank in torch.zeros(5), torch.ones(5):
+            with self.assertRaisesRegex(ValueError, "only zeros or ones in the buffers .?row"):
+                adopt(blank, ["row"])
+        with self.assertWarnsRegex(UserWarning, "replace this program's in the buffers .?row"):
+            self.assertEqual(adopt(X[1].clone()), (X[1].tolist(), []))
+        self.assertEqual(adopt(X[0].clone()), (X[0].tolist(), []))
+        self.assertEqual(adopt(None, ["row"]), (X[0].tolist(), ["row"]))
+
     def test_a_subclass_of_a_mechanism_sends_only_the_buffers_of_pytorch(self):
         class Recorder(quantization.MinMaxObserver):
             def forward(self, inputs):
