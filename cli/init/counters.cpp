@@ -42,55 +42,62 @@ std::vector<Series> series_of(const TableSurvey& survey, const TableTimes& times
   return all;
 }
 
-/// The length of the longest subsequence in which each value `follows` the previous one (Fredman,
-/// 1975).
-template <typename Follows>
-std::size_t longest_chain(const Series& values, Follows follows) {
-  Series ends;  // the best last value of a chain of each length
-  for (const double value : values) {
-    const auto end =
-        std::ranges::partition_point(ends, [&](double last) { return follows(value, last); });
-    (end == ends.end() ? ends.emplace_back() : *end) = value;
+/// Equal values in succession.
+struct Plateau {
+  double value = 0;
+  std::size_t rows = 0;
+};
+
+std::vector<Plateau> plateaus_in(const Series& series) {
+  std::vector<Plateau> plateaus;
+  for (const double value : series) {
+    if (plateaus.empty() || plateaus.back().value != value) plateaus.push_back({value});
+    ++plateaus.back().rows;
   }
-  return ends.size();
+  return plateaus;
 }
 
-/// Counts what fits a course, and what does not. `Beyond` orders two values in its direction.
+/// Counts what fits a course, and what does not. `Beyond` orders two values in its direction. A
+/// value is bad if the course goes on after it, and a reset if the course begins anew with it.
 template <typename Beyond>
 struct Fit {
-  std::size_t rows = 0, steps = 0, bad_rows = 0, bad_values = 0, few = 0;
+  std::size_t rows = 0, steps = 0, bad_rows = 0, bad_values = 0, resets = 0, few = 0;
 
-  void add(Series series) {
-    const auto never_turns = [](double value, double last) { return !Beyond()(last, value); };
-    const std::size_t length = series.size();
-    bad_rows += length - longest_chain(series, never_turns);
-    rows += length;
-    few += few_of(length);
-    series.erase(std::unique(series.begin(), series.end()), series.end());
-    bad_values += series.size() - longest_chain(series, never_turns);
-    steps += longest_chain(series, Beyond()) - 1;
+  void add(const Series& series) {
+    const std::vector<Plateau> plateaus = plateaus_in(series);
+    rows += series.size();
+    few += few_of(series.size());
+    const Plateau* last = nullptr;
+    for (const Plateau& plateau : plateaus) {
+      if (is_bad(last, plateau, &plateau == &plateaus.back() ? nullptr : &plateau + 1)) {
+        ++bad_values;
+        bad_rows += plateau.rows;
+        continue;
+      }
+      steps += last != nullptr && Beyond()(plateau.value, last->value) ? 1 : 0;
+      resets += last != nullptr && Beyond()(last->value, plateau.value) ? 1 : 0;
+      last = &plateau;
+    }
+  }
+
+  static bool is_bad(const Plateau* last, const Plateau& plateau, const Plateau* next) {
+    const bool passes_next = next != nullptr && Beyond()(plateau.value, next->value);
+    if (last == nullptr) return passes_next && plateau.rows <= next->rows;
+    const bool goes_on = next == nullptr || !Beyond()(last->value, next->value);
+    return goes_on && (passes_next || Beyond()(last->value, plateau.value));
   }
 
   /// Among many steps, a bad value may last long, as the 0 of a meter that restarts.
   bool holds() const {
-    return (bad_values <= few && kRowsPerBadRow * bad_rows <= rows) ||
-           (Course{.steps = steps}.is_steady() && 9 * bad_values <= steps);
+    return (resets == 0 && bad_values <= few && kRowsPerBadRow * bad_rows <= rows) ||
+           (Course{.steps = steps}.is_steady() && resets <= few &&
+            9 * (bad_values + resets) <= steps);
   }
 };
 
 /// The number of steps in the direction of `Beyond`; none if the series do not keep to it.
 template <typename Beyond>
 std::optional<std::size_t> steps_towards(const std::vector<Series>& all) {
-  // Most columns turn so often that no chain need be searched.
-  std::size_t onwards = 0, back = 0, few = 0;
-  for (const Series& series : all) {
-    few += few_of(series.size());
-    for (std::size_t i = 1; i < series.size(); ++i) {
-      onwards += Beyond()(series[i], series[i - 1]) ? 1 : 0;
-      back += Beyond()(series[i - 1], series[i]) ? 1 : 0;
-    }
-  }
-  if (back > 2 * few + onwards / 4) return std::nullopt;
   Fit<Beyond> fit;
   for (const Series& series : all) fit.add(series);
   return fit.holds() ? std::optional(fit.steps) : std::nullopt;

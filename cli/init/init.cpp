@@ -304,14 +304,59 @@ Result<ClassSamples> check_table(const std::string& path, const Job& job, TrialT
   return count_classes(*data);
 }
 
+struct CheckedTable {
+  ClassSamples classes;
+  Findings findings;
+};
+
+Result<CheckedTable> checked_table(const std::string& path, const Job& job, TrialTable& table) {
+  Findings own;
+  auto classes = check_table(path, job, table, own);
+  if (!classes) return classes.error();
+  return CheckedTable{*std::move(classes), std::move(own)};
+}
+
+/// Checks each of several boards while its samples are loaded for their sizes, so that it is read
+/// once. It assumes that the job will get the stretches that suit the first board.
+class EarlyChecks {
+ public:
+  EarlyChecks(Job job, bool is_log) : job_(std::move(job)), is_log_(is_log), stretches_(job_) {}
+
+  void add(const std::string& path, TrialTable& table) {
+    if (!table.has(path)) return;
+    if (is_log_) stretches_.add(table.data());
+    if (++boards_ == 1 && is_log_) job_.data.series.stretch_ms = stretches_.length();
+    if (auto checked = checked_table(path, job_, table)) tables_.emplace(path, *std::move(checked));
+  }
+
+  /// None unless all `boards` were added.
+  std::optional<std::int64_t> stretch(std::size_t boards) {
+    return boards_ == boards ? std::optional(stretches_.length()) : std::nullopt;
+  }
+
+  Result<CheckedTable> take(const std::string& path, const Job& job, TrialTable& table) {
+    auto early = tables_.extract(path);
+    if (early && job.data.series.stretch_ms == job_.data.series.stretch_ms)
+      return std::move(early.mapped());
+    return checked_table(path, job, table);
+  }
+
+ private:
+  Job job_;
+  bool is_log_;
+  StretchChoice stretches_;
+  std::size_t boards_ = 0;
+  std::map<std::string, CheckedTable> tables_;
+};
+
 Status check_tables(const std::vector<std::string>& paths, const Job& job, const DataFiles& files,
-                    TrialTable& table, JobDraft& draft, Findings& findings) {
+                    TrialTable& table, EarlyChecks& early, JobDraft& draft, Findings& findings) {
   std::vector<ClassSamples> classes;
   for (const std::string& path : paths) {
-    Findings own;
-    auto checked = check_table(path, job, table, own);
+    auto checked = early.take(path, job, table);
     if (!checked) return checked.error();
-    classes.push_back(*std::move(checked));
+    Findings& own = checked->findings;
+    classes.push_back(std::move(checked->classes));
     findings.has_slow_rows = findings.has_slow_rows || own.has_slow_rows;
     findings.trained_files.merge(own.trained_files);
     const std::string board = paths.size() > 1 ? printable(path) + ": " : "";
@@ -356,12 +401,16 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
   TrialTable table(files);
   std::vector<DataSizes> sizes;
   std::set<std::string> classes;
+  EarlyChecks early(*job, draft.is_log);
+  // The classes of a column may still change the job, so its samples would be loaded in vain.
+  const bool is_settled = !draft.needs_normal_class &&
+                          (!job->data.gathers_classes || takes_labels_from_periods(job->data));
   for (const std::string& path : paths) {
-    // The table holds one board at a time, so the samples of several would be loaded in vain.
-    auto own = paths.size() == 1
+    auto own = paths.size() == 1 || is_settled
                    ? table.measure(path, draft.is_log ? with_times(job->data) : job->data)
                    : measure_data(job->data, path, files, Part::Train, {.storage = &storage});
     if (!own) return own.error();
+    if (paths.size() > 1) early.add(path, table);
     classes.insert(own->classes.begin(), own->classes.end());
     own->has_unused_marks = !unused_marks(job->data, path, *own, files).empty();
     sizes.push_back(*std::move(own));
@@ -395,15 +444,15 @@ Status try_job(const std::vector<std::string>& paths, JobDraft& draft, std::size
     table.release();
     if (auto added = add_normal_class(paths, files, draft, *sized, findings); !added) return added;
   }
-  const auto stretch =
-      draft.is_log ? choose_stretch(paths, *sized, table) : Result<std::int64_t>(0);
+  const auto known = draft.is_log ? early.stretch(paths.size()) : std::optional<std::int64_t>(0);
+  const auto stretch = known ? Result(*known) : choose_stretch(paths, *sized, table);
   if (!stretch) return stretch.error();
   sized->data.series.stretch_ms = *stretch;
   if (*stretch > 0)
     draft.data.push_back({"stretch", '"' + time_span_text(*stretch) + '"',
                           "hold out whole stretches of this length"});
   if (format_named(job->data.format).has_columns())
-    if (auto checked = check_tables(paths, *sized, files, table, draft, findings); !checked)
+    if (auto checked = check_tables(paths, *sized, files, table, early, draft, findings); !checked)
       return checked;
   findings.lines.push_back("with these data, the network has " +
                            counted(network->dimension(), "parameter"));

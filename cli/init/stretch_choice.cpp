@@ -23,12 +23,14 @@ std::vector<std::uint32_t> held_with(Dataset& data, std::int64_t length_ms, doub
   return std::move(split.held);
 }
 
+}  // namespace
+
 /// Counts the samples of each class on all boards, and those that each length would hold out.
-class TestedClasses {
+class StretchChoice::TestedClasses {
  public:
   explicit TestedClasses(double share) : share_(share) {}
 
-  /// For each board but the last, whose data are gone when the length is chosen.
+  /// For a board whose data are gone when the length is chosen.
   void add(Dataset& data) {
     count_all(data);
     for (std::int64_t ms = kMsPerDay; ms > 0; ms = halved(ms)) count_held(data, ms);
@@ -36,10 +38,11 @@ class TestedClasses {
 
   /// Halves the length until each frequent class is tested, if any length does that. A rare class
   /// is not worth it, because short stretches make the result of all classes look too good.
-  std::int64_t shortened(std::int64_t length_ms, Dataset& last) {
-    count_all(last);
+  /// `last` is null, or has the data of a further board.
+  std::int64_t shortened(std::int64_t length_ms, Dataset* last) {
+    if (last != nullptr) count_all(*last);
     for (std::int64_t ms = length_ms; ms > 0; ms = halved(ms)) {
-      count_held(last, ms);
+      if (last != nullptr) count_held(*last, ms);
       if (std::ranges::all_of(all_, [&](const auto& one) {
             return is_rare(one.second, most_) || suffice(held_[ms][one.first], one.second);
           }))
@@ -78,20 +81,34 @@ class TestedClasses {
   std::map<std::int64_t, Counts> held_;
 };
 
-}  // namespace
+StretchChoice::StretchChoice(const Job& job)
+    : share_(job.evaluate.holdout.value_or(0)), classes_(std::make_unique<TestedClasses>(share_)) {}
+
+StretchChoice::~StretchChoice() = default;
+
+void StretchChoice::add_length(Dataset& data) {
+  const std::int64_t length = stretch_length_for(data.origins().ms);
+  lengths_.push_back(held_with(data, length, share_).empty() ? 0 : length);
+}
+
+void StretchChoice::add(Dataset& data) {
+  add_length(data);
+  classes_->add(data);
+}
+
+std::int64_t StretchChoice::length(Dataset* last) {
+  if (last != nullptr) add_length(*last);
+  return classes_->shortened(median_of(lengths_, Middle::Upper), last);
+}
 
 Result<std::int64_t> choose_stretch(const std::vector<std::string>& paths, const Job& job,
                                     TrialTable& table) {
-  const double share = job.evaluate.holdout.value_or(0);
-  TestedClasses classes(share);
-  std::vector<std::int64_t> lengths;
+  StretchChoice choice(job);
   for (const std::string& path : paths) {
-    if (!lengths.empty()) classes.add(table.data());
     if (auto loaded = table.load(path, with_times(job.data)); !loaded) return loaded.error();
-    const std::int64_t length = stretch_length_for(table.data().origins().ms);
-    lengths.push_back(held_with(table.data(), length, share).empty() ? 0 : length);
+    if (&path != &paths.back()) choice.add(table.data());
   }
-  return classes.shortened(median_of(std::move(lengths), Middle::Upper), table.data());
+  return choice.length(&table.data());
 }
 
 }  // namespace signet

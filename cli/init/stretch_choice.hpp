@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -9,8 +10,31 @@
 
 namespace signet {
 
-/// data.stretch for the logs at `paths`: the length for the median board, or less if a frequent
-/// class needs that. 0 if most of them are too short for stretches. Fails like load_dataset().
+/// Chooses data.stretch from the samples of one board after the other, which need their times.
+class StretchChoice {
+ public:
+  explicit StretchChoice(const Job& job);
+  StretchChoice(const StretchChoice&) = delete;
+  StretchChoice& operator=(const StretchChoice&) = delete;
+  ~StretchChoice();
+
+  void add(Dataset& data);
+
+  /// The length for the median board, or less if a frequent class needs that. 0 if most boards are
+  /// too short for stretches. `last` is null, or has a further board, which is quicker than add().
+  std::int64_t length(Dataset* last = nullptr);
+
+ private:
+  class TestedClasses;
+
+  void add_length(Dataset& data);
+
+  double share_;
+  std::vector<std::int64_t> lengths_;
+  std::unique_ptr<TestedClasses> classes_;
+};
+
+/// That length for the logs at `paths`. Fails like load_dataset().
 Result<std::int64_t> choose_stretch(const std::vector<std::string>& paths, const Job& job,
                                     TrialTable& table);
 

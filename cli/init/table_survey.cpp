@@ -15,6 +15,7 @@
 #include "core/input/bytes/file_text.hpp"
 #include "core/input/table/columns.hpp"
 #include "core/input/table/csv_number.hpp"
+#include "core/input/table/row_parser.hpp"
 #include "core/input/table/table.hpp"
 
 namespace signet {
@@ -32,6 +33,12 @@ bool begins_with_dates(const TableStart& start) {
     if (!line.cells.empty()) cells.emplace_back(line.cells[0]);
   return column_content("", cells, DateOrder::Unknown).has_date;
 }
+
+/// The survey only asks the parser which lines are rows.
+struct NoRows final : RowSink {
+  Status begin(const RowLayout& /*layout*/) override { return {}; }
+  Status add(InputRow& /*row*/) override { return {}; }
+};
 
 class Collector {
  public:
@@ -53,7 +60,7 @@ class Collector {
   }
 
  private:
-  static constexpr std::size_t kNone = ~std::size_t{0};
+  static constexpr std::size_t kNone = ~std::size_t{0}, kIgnored = kNone - 1;
 
   /// `file` is the first one of the board that has just been read.
   void note_lacking_columns(const std::string& file) {
@@ -78,25 +85,47 @@ class Collector {
         name != start->header.end())
       return invalid_name(reading, *start, *name);
     survey_.file_starts.push_back(survey_.rows);
-    use_columns(*found, start->header, begins_with_dates(*start));
-    const Status read = table->read_records([&](const CsvRecord& r) { return add(reading, r); },
-                                            [] { return Status(); });
-    return is_full_ ? Status() : read;
+    use_columns(*found, begins_with_dates(*start));
+    NoRows unused;
+    RowParser parser(reading, *start, *found, unused);
+    bool lacks_columns = false;
+    const auto take = [&](const CsvRecord& record) -> Status {
+      is_full_ = has_enough();
+      if (is_full_) return Error{ErrorKind::Full, ""};  // This ends the reading.
+      const auto kind = parser.kind_of(record);
+      lacks_columns = !kind;
+      if (!kind) return kind.error();
+      if (*kind == RowParser::Line::Header) follow_header(parser.columns());
+      if (*kind == RowParser::Line::Row) add(reading, record);
+      return {};
+    };
+    const Status read = table->read_records(take, [] { return Status(); });
+    // The trial of the job fails if it needs a column that a later header lacks.
+    return is_full_ || lacks_columns ? Status() : read;
   }
 
   /// Files may differ in letter case, as for features.
-  void use_columns(const TableColumns& found, const Cells& header, bool keeps_first) {
+  void use_columns(const TableColumns& found, bool keeps_first) {
     places_.clear();
-    // R's row names have no cell in the header.
-    names_.assign(found.all.size() - header.size(), "");
-    names_.insert(names_.end(), header.begin(), header.end());
+    first_header_.clear();
     std::map<std::string, std::size_t> spellings;
     for (const TableColumn& column : found.all) {
       const std::string& name = column.name;
       const bool is_kept = !is_nameless(name) || (keeps_first && places_.empty());
       places_.push_back(is_kept ? place_of(name, spellings[lower_case(name)]++) : kNone);
+      if (is_kept) first_header_.emplace(name, places_.back());
     }
-    while (!places_.empty() && places_.back() == kNone) places_.pop_back();
+  }
+
+  /// As in training, the columns that a later header adds are ignored.
+  void follow_header(const TableColumns& columns) {
+    auto unplaced = first_header_;
+    places_.clear();
+    for (const TableColumn& column : columns.all) {
+      const auto known = unplaced.extract(column.name);
+      const std::size_t otherwise = is_nameless(column.name) ? kNone : kIgnored;
+      places_.push_back(known ? known.mapped() : otherwise);
+    }
   }
 
   std::size_t place_of(const std::string& name, std::size_t spelling) {
@@ -119,35 +148,14 @@ class Collector {
            (rows >= kRowsLeast && bytes >= kBytesMax / boards_ * survey_.board_starts.size());
   }
 
-  /// False for the lines that training skips: comments, headers, empty rows and other widths.
-  bool is_row(const std::vector<std::string_view>& fields) const {
-    if (places_.empty() || fields.size() < places_.size() ||
-        std::ranges::all_of(fields, &std::string_view::empty) ||
-        (fields.size() > names_.size() && !fields.back().empty()))
-      return false;
-    const std::size_t last = places_.size() - 1;
-    return (!fields[0].starts_with('#') && fields[last] != names_[last]) ||
-           (std::ranges::any_of(fields, is_value) && !std::ranges::equal(fields, names_));
-  }
-
-  void note_nameless(const std::vector<std::string_view>& fields) {
-    for (std::size_t i = 0; i < std::min(fields.size(), names_.size()); ++i)
-      if ((i >= places_.size() || places_[i] == kNone) && !is_missing(trimmed(fields[i])))
-        survey_.nameless_columns.insert(i + 1);
-  }
-
-  /// An error ends the reading when there are enough rows.
-  Status add(const Reading& reading, const CsvRecord& record) {
-    is_full_ = has_enough();
-    if (is_full_) return Error{ErrorKind::Full, ""};
-    if (!is_row(record.fields)) return {};
+  void add(const Reading& reading, const CsvRecord& record) {
     ++survey_.rows;
-    note_nameless(record.fields);
     for (SurveyedColumn& column : survey_.columns) column.cells.emplace_back();
-    for (std::size_t i = 0; i < places_.size(); ++i) {
+    for (std::size_t i = 0; i < std::min(places_.size(), record.fields.size()); ++i) {
       const std::string_view text = trimmed(record.fields[i]);
+      if (places_[i] == kNone && !is_missing(text)) survey_.nameless_columns.insert(i + 1);
       // As in training, "none" is a word, and "None" a missing value.
-      if (places_[i] == kNone || (is_missing(text) && text != "none")) continue;
+      if (places_[i] >= kIgnored || (is_missing(text) && text != "none")) continue;
       SurveyedColumn& column = survey_.columns[places_[i]];
       column.cells.back() = first_characters(text, kCellBytesMax);
       text_bytes_ += column.cells.back().size();
@@ -156,16 +164,15 @@ class Collector {
             {reading.source.path, record.line},
             invalid_text("column " + quoted_text(column.name) + ":", text, reading.encoding()));
     }
-    return {};
   }
 
   TableSurvey& survey_;
   std::size_t boards_, text_bytes_ = 0;
   std::map<std::pair<std::string, std::size_t>, std::size_t> known_;
-  std::set<std::size_t> own_;        // the columns of this board
-  std::vector<std::size_t> places_;  // in the survey, of this file's columns
-  Cells names_;                      // as they are written
-  std::string first_boards_file_;    // "" while that board is read
+  std::set<std::size_t> own_;                        // the columns of this board
+  std::vector<std::size_t> places_;                  // in the survey, of this file's columns
+  std::map<std::string, std::size_t> first_header_;  // the same by their names
+  std::string first_boards_file_;                    // "" while that board is read
   bool is_full_ = false;
 };
 

@@ -23,9 +23,12 @@ void set_stretch(Dataset& data, std::int64_t length_ms) {
 
 Status TrialTable::load(const std::string& path, const DataSpec& spec) {
   const std::int64_t stretch_ms = spec.series.stretch_ms;
-  if (data_ && path == path_ && (stretch_ms > 0) == (spec_.series.stretch_ms > 0)) {
+  // A forecast reads its times anyway, and holds out no stretches.
+  const bool has_times =
+      spec.series.forecasts() || (stretch_ms > 0) == (spec_.series.stretch_ms > 0);
+  if (data_ && path == path_ && has_times) {
     spec_.series.stretch_ms = stretch_ms;
-    if (stretch_ms > 0) set_stretch(*data_, stretch_ms);
+    set_stretch(*data_, stretch_ms);
     if (loads_alike(*data_, spec_, spec)) return {};
   }
   data_.reset();

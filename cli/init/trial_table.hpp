@@ -27,6 +27,7 @@ class TrialTable {
   Status load(const std::string& path, const DataSpec& spec);
   /// Like measure_data(), but keeps the samples for the next load() if it can.
   Result<DataSizes> measure(const std::string& path, const DataSpec& spec);
+  bool has(const std::string& path) const { return data_ && path == path_; }
   void release() { data_.reset(); }
 
   // These need a successful load().

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <cstdint>
 #include <cstdlib>
+#include <functional>
 #include <utility>
 
 #include "core/base/error.hpp"
@@ -342,19 +343,26 @@ void NumberForms::add_to_column(std::string_view field, double value, std::size_
   if (ends_like_thousands(field)) {
     if (own.either_max < 0) own.either = {std::string(field), line};
     own.either_max = std::max(own.either_max, std::abs(value));
+    ++own.eithers;
     if (may_have_thousands(own)) doubted_ = field;
-  } else if (std::abs(value) > own.whole_max) {
-    own.whole_max = std::abs(value);
-    own.whole = {std::string(field), line};
+  } else if (std::abs(value) > own.wholes.back() &&
+             std::ranges::count(own.wholes, std::abs(value)) == 0) {
+    if (std::abs(value) > own.wholes.front()) own.whole = {std::string(field), line};
+    own.wholes.back() = std::abs(value);
+    std::ranges::sort(own.wholes, std::greater());
   }
 }
 
 /// Programs of all countries write decimal points, and some a plain 0 or 4 among them. Except
 /// between semicolons, a point is therefore doubted only if a whole number is far out of range.
 bool NumberForms::may_have_thousands(const Column& column) const {
-  if (point_ || comma_ || column.whole_max < 0 || column.either_max < 0) return false;
-  return column.either.text.contains(',') || separator_ == ';' ||
-         column.whole_max > 2 * column.either_max;
+  if (point_ || comma_ || column.eithers == 0) return false;
+  const bool any_counts = column.either.text.contains(',') || separator_ == ';';
+  const auto doubts =
+      static_cast<std::uint64_t>(std::ranges::count_if(column.wholes, [&](double whole) {
+        return any_counts ? whole >= 0 : whole > 2 * column.either_max;
+      }));
+  return doubts == column.wholes.size() || 9 * doubts > column.eithers;
 }
 
 std::optional<Error> NumberForms::ambiguity(const std::string& file) const {

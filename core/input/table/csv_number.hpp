@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
@@ -65,7 +66,7 @@ struct TableStart;
 ///
 /// While no number such as 5.5 or 5,5 shows the decimal separator, whole numbers in the same column
 /// make it ambiguous too: a fixed format would not write them, and another one would soon drop a
-/// final zero.
+/// final zero. One or two whole values among many others are codes for errors, and decide nothing.
 class NumberForms {
  public:
   NumberForms() = default;
@@ -80,7 +81,7 @@ class NumberForms {
   /// test is quick.
   bool is_new_in_column(std::string_view field, double value, std::size_t column) const {
     return !point_ && !comma_ && !is_json_ &&
-           (column >= columns_.size() || std::abs(value) > columns_[column].whole_max ||
+           (column >= columns_.size() || std::abs(value) > columns_[column].wholes.back() ||
             ends_like_thousands(field));
   }
   /// Compares the number with the others of its column, or of its sensor in a long table. It must
@@ -101,8 +102,11 @@ class NumberForms {
   };
   /// The numbers of a column while the decimal separator is unknown.
   struct Column {
-    double whole_max = -1, either_max = -1;  ///< of the magnitudes; -1: there are no such numbers
-    Seen whole, either;                      ///< the largest, and the first
+    /// The largest magnitudes that differ, in descending order; -1: there are no such numbers.
+    std::array<double, 3> wholes{-1, -1, -1};
+    double either_max = -1;
+    std::uint64_t eithers = 0;  ///< the count of numbers such as 2.450
+    Seen whole, either;         ///< the largest, and the first
   };
 
   static bool ends_like_thousands(std::string_view field) {

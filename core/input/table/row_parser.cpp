@@ -85,21 +85,35 @@ Status RowParser::begin() {
   return sink_.begin(layout);
 }
 
-Status RowParser::add(const CsvRecord& record) {
+/// True for the lines that are no rows, even if their cells can be read.
+bool RowParser::is_skipped(const CsvRecord& record) {
   const bool empty = !record.problem &&
                      std::ranges::all_of(record.fields, [](auto field) { return field.empty(); });
   // Predictions keep the places of their rows.
   if (empty && (reading_.options.answers || reading_.spec.series.windows() || !fits(record)))
-    return {};
+    return true;
   if (std::ranges::equal(record.fields, header_) && !std::ranges::all_of(header_, is_value)) {
     below_header_ = true;
-    return {};
+    return true;
   }
-  if (is_total(record)) return {};
+  if (is_total(record)) return true;
   // Campbell's loggers write a line of units and one of methods, such as Avg.
-  if (below_header_ && !start_.above.empty() && start_.above[0].cells[0] == "TOA5" &&
-      !record.problem && std::ranges::none_of(record.fields, is_value))
-    return {};
+  return below_header_ && !start_.above.empty() && start_.above[0].cells[0] == "TOA5" &&
+         !record.problem && std::ranges::none_of(record.fields, is_value);
+}
+
+Result<RowParser::Line> RowParser::kind_of(const CsvRecord& record) {
+  if (is_skipped(record)) return Line::Other;
+  const auto header = take_header(record);
+  if (!header) return header.error();
+  if (*header) return Line::Header;
+  if (is_decoration(record)) return Line::Other;
+  below_header_ = false;
+  return !record.problem && fits(record) ? Line::Row : Line::Other;
+}
+
+Status RowParser::add(const CsvRecord& record) {
+  if (is_skipped(record)) return {};
   InputRow row{.line = record.line, .unfinished = record.unfinished};
   Status parsed = parse(record, row);
   if (const Status plain = reading_.options.is_followed ? forms_.judge_line() : Status(); !plain) {
@@ -308,15 +322,15 @@ bool RowParser::is_total(const CsvRecord& record) {
 bool RowParser::is_decoration(const CsvRecord& record) {
   const auto& cells = record.fields;
   if (cells.empty()) return false;
-  const bool has_values = std::ranges::any_of(cells, is_value);
-  if (cells[0].starts_with('#') && !is_missing(cells[0]) && !(has_values && fits(record)))
+  const auto has_values = [&cells] { return std::ranges::any_of(cells, is_value); };
+  if (cells[0].starts_with('#') && !is_missing(cells[0]) && !(has_values() && fits(record)))
     return true;
   if (std::ranges::any_of(start_.above, [&](const TableLine& line) {
         return std::ranges::equal(line.cells, cells);
       }))
     return true;
   // A line of units may omit its last columns, which have none.
-  if (!below_header_ || has_values || has_more_cells(record, columns_.all.size())) return false;
+  if (!below_header_ || has_values() || has_more_cells(record, columns_.all.size())) return false;
   std::set<std::string_view> units;
   bool marked = false;
   for (std::size_t i = 0; i < std::min(cells.size(), columns_.all.size()); ++i) {

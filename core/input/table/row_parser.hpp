@@ -46,6 +46,13 @@ class RowParser {
   /// that is invalid text, or like the sink.
   Status add(const CsvRecord& record);
   Status add(const SensorRow& readings, std::size_t sensors_count);
+  enum class Line { Row, Header, Other };
+  /// Judges a line as add() does, for a caller that reads the cells itself. Only a line that fits
+  /// the columns is a row. Fails like add().
+  Result<Line> kind_of(const CsvRecord& record);
+  /// As of the last header.
+  const TableColumns& columns() const { return columns_; }
+
   /// Both fail with Malformed if numbers are ambiguous, or a column of values has no name.
   Status idle();
   Status end();
@@ -64,6 +71,7 @@ class RowParser {
   Error unreadable(std::string_view text, std::size_t line, std::size_t column);
   Error not_a_number(std::string_view text, std::size_t line, std::size_t column) const;
   Status pass_on(InputRow& row);
+  bool is_skipped(const CsvRecord& record);
   bool is_total(const CsvRecord& record);
   bool is_decoration(const CsvRecord& record);
   Result<bool> take_header(const CsvRecord& record);
