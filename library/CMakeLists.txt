@@ -32,7 +32,7 @@ signet_add_library(vote SOURCES vote.cpp MODULES vote signs kernels base LINK xx
 signet_add_library(model
   SOURCES model.cpp ../core/predict/predictor.cpp ../core/predict/readings.cpp ../core/predict/trained_inputs.cpp
   MODULES data model_file model json base LINK xxhash)
-set(answer_sources answer_stream alarms/alarms alarms/normal_errors forecasts/forecast_fallback
+set(answer_sources answer_stream dead_column_trial alarms/alarms alarms/normal_errors forecasts/forecast_fallback
   forecasts/forecast_steps intervals/error_rows intervals/held_out_errors intervals/intervals)
 list(TRANSFORM answer_sources REPLACE ".+" "../core/predict/\\0.cpp")
 # Only this target needs zlib, libjpeg, libpng, libwebp, libexif, libsndfile, libsoxr, utf8proc and protozero.

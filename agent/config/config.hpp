@@ -89,7 +89,7 @@ struct AgentConfig {
   DataFiles own_files(DataFiles files) const {
     files.renamed = renamed;
     files.encoding = encoding;
-    files.further_periods = further_periods;
+    use_further_periods(further_periods, files);
     return files;
   }
 

@@ -5,7 +5,7 @@ target_link_libraries(signet_data_file PUBLIC signet::data signet::platform PRIV
 
 # The board's data, kept between runs.
 add_library(signet_board_data STATIC
-  backbone_store.cpp board_data.cpp data_keys.cpp data_probe.cpp retention.cpp
+  backbone_store.cpp board_data.cpp data_keys.cpp data_probe.cpp fault_keeper.cpp retention.cpp
   cache/cached_clips.cpp cache/cached_rows.cpp cache/data_cache.cpp cache/record_log.cpp)
 add_library(signet::board_data ALIAS signet_board_data)
 target_link_libraries(signet_board_data

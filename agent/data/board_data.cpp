@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agent/data/data_keys.hpp"
+#include "agent/data/fault_keeper.hpp"
 #include "core/base/error.hpp"
 #include "core/base/random.hpp"
 #include "core/data/array.hpp"
@@ -178,16 +179,24 @@ void BoardData::use(BoardSamples samples) {
   data_ = {kept, kept->data.get()};  // `kept` lives as long as anybody uses the data
   give_back_freed();
   const std::lock_guard lock(shared_mutex_);
-  shared_ = {path_, spec_, !filter_ || kept->whole_log ? kept : nullptr};
+  shared_ = {path_, spec_, kept};
 }
 
 Result<BoardSamples> BoardData::load_beside(const std::string& path, const DataSpec& spec) const {
   if (path.empty()) return no_data_path();
   {
     const std::lock_guard lock(shared_mutex_);
-    if (auto kept = shared_.samples.lock(); kept && shared_.path == path && shared_.spec == spec)
-      return *kept;
+    if (auto kept = shared_.samples.lock(); kept && shared_.path == path && shared_.spec == spec) {
+      BoardSamples samples = *kept;
+      if (!samples.episodes_of.empty())
+        samples.read_all = [this, path, spec] { return read_beside(path, spec); };
+      return samples;
+    }
   }
+  return read_beside(path, spec);
+}
+
+Result<BoardSamples> BoardData::read_beside(const std::string& path, const DataSpec& spec) const {
   BoardData other(path, shard_, keep_, storage_.memory_max, machine_.renamed, machine_.encoding);
   other.set_further_periods(machine_.further_periods);
   other.owns_saved_copy_ = false;
@@ -278,6 +287,7 @@ Result<Dataset> BoardData::read() {
   files_.clear();
   stamps_.clear();
   outdated_ = true;
+  if (owns_saved_copy_) drop_unmarked_rows(spec_, path_, machine_);
   const DataFiles files = stamped_files();
   auto sources = find_with_periods(spec_, path_, Part::Train, files, true);
   if (!sources) return sources.error();
@@ -295,6 +305,7 @@ Result<Dataset> BoardData::read() {
   keep_freed_memory();
   if (data) cache_->forget_unused();
   cache_.reset();
+  if (data && owns_saved_copy_) keep_fault_rows(*data, spec_, path_, machine_);
   return data;
 }
 
@@ -352,6 +363,7 @@ Result<Dataset> BoardData::read(Sources sources, const DataFiles& files) {
     return selected.error();
   }
   if (retention_) order_by_rows(spec_, machine_, sources.files);
+  logs.add_kept_rows(sources);
   auto data = logs.read(std::move(sources), [&](const Sources& chosen) {
     file_.reset();
     Reading reading{spec_, files, cache_->begin_pass(selection)};

@@ -41,8 +41,8 @@ class BoardData {
   void use_path(const std::string& path);
 
   /// See DataFiles::further_periods. Call it before any data are read.
-  void set_further_periods(std::map<std::string, std::string> tables) {
-    machine_.further_periods = std::move(tables);
+  void set_further_periods(const std::map<std::string, std::string>& tables) {
+    use_further_periods(tables, machine_);
   }
 
   /// See Retention::delete_old().
@@ -59,13 +59,16 @@ class BoardData {
   Result<std::shared_ptr<const Dataset>> load(const DataSpec& spec);
 
   /// The data at `path`, without a change of this object or of its files: those of the last load()
-  /// or renew() if they have the same settings, else a new copy without a filter. Filtered data are
-  /// shared only if their BoardSamples::whole_log shows that. Fails like load().
+  /// or renew() if they have the same settings, else a new copy without a filter. A filter must say
+  /// in the BoardSamples what it has left out. Fails like load().
   Result<BoardSamples> load_beside(const std::string& path, const DataSpec& spec) const;
 
   /// The sizes of the data, for a job that leaves them open. Where these sizes change no sample,
   /// it keeps the samples for the next load(). Fails like measure_data().
   Result<DataSizes> measure(const DataSpec& spec);
+
+  /// The samples that measure() has kept; null if there are none.
+  const Dataset* measured() const { return measured_ ? &*measured_ : nullptr; }
 
   /// Reads the data of the last load() again; null if nothing has changed since the last call.
   /// Ignores an incomplete last line of a growing file. Keeps the previous copy until the new one
@@ -86,6 +89,7 @@ class BoardData {
     std::weak_ptr<const BoardSamples> samples;
   };
 
+  Result<BoardSamples> read_beside(const std::string& path, const DataSpec& spec) const;
   Result<Dataset> read_anew(const DataSpec& spec);
   bool suits(const Dataset& data, const DataSpec& spec) const;
   Result<BoardSamples> filtered(Result<Dataset> data);

@@ -7,7 +7,7 @@ target_link_libraries(signet_live_error PUBLIC signet::export signet::wire
 # Predictions as a service, and the agent's watcher.
 add_library(signet_agent_follow STATIC
   alarm_journal.cpp alarm_record.cpp forecast_record.cpp known_file.cpp known_rows.cpp outage_watch.cpp recent_errors.cpp replay.cpp
-  file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp line_splitter.cpp log_files.cpp
+  file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp log_files.cpp
   log_reader.cpp model_watch.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
 add_library(signet::agent_follow ALIAS signet_agent_follow)
 target_link_libraries(signet_agent_follow

@@ -80,8 +80,8 @@ class FollowedTable final : public SampleSink {
     if (!has_ended_ && !(is_watched_ && was_there(lines_))) service_.warn(text);
   }
   const TrainedInputs* trained() const override { return service_.trained(); }
-  bool calls_normal(std::span<const float> inputs, const SamplePlace& place) override {
-    return service_.calls_normal(inputs, place);
+  bool doubts(std::span<const float> inputs, const SamplePlace& place) override {
+    return service_.doubts(inputs, place);
   }
   const KnownTable* known_table() override { return service_.known_table(); }
   /// A watcher checks old rows like new ones, so that no restart or new model hides a dead sensor.

@@ -5,10 +5,10 @@
 #include <optional>
 #include <string>
 
-#include "agent/follow/line_splitter.hpp"
 #include "agent/follow/log_files.hpp"
 #include "core/base/time.hpp"
 #include "core/input/bytes/byte_stream.hpp"
+#include "core/input/table/line_splitter.hpp"
 
 namespace signet {
 

@@ -32,8 +32,8 @@ class ServiceSink final : public SampleSink {
     return {};
   }
   const TrainedInputs* trained() const override { return service_.trained(); }
-  bool calls_normal(std::span<const float> inputs, const SamplePlace& place) override {
-    return service_.calls_normal(inputs, place);
+  bool doubts(std::span<const float> inputs, const SamplePlace& place) override {
+    return service_.doubts(inputs, place);
   }
   const KnownTable* known_table() override { return service_.known_table(); }
   void remark(const std::string& text) override { service_.warn(text); }

@@ -8,7 +8,7 @@ target_link_libraries(signet_own_model
 add_library(signet_agent_model STATIC board_labels.cpp board_models.cpp card_fit.cpp comparison.cpp decision.cpp
   board_models_mending.cpp good_night.cpp held_model.cpp kept_start.cpp
   later_rows.cpp local_layers.cpp measurement.cpp
-  model_choice.cpp model_keeper.cpp normal_rows.cpp own_candidate.cpp private_model.cpp run_levels.cpp stored_model.cpp
+  model_choice.cpp model_keeper.cpp newest_rows.cpp normal_rows.cpp own_candidate.cpp private_model.cpp run_levels.cpp stored_model.cpp
   external_choice.cpp saved_first_rows.cpp saved_jobs.cpp saved_scores.cpp score_keeper.cpp
   write_queue.cpp)
 add_library(signet::agent_model ALIAS signet_agent_model)

@@ -22,18 +22,6 @@ bool does_harm(const Evidence& evidence) {
              : is_much_higher(compared.error, compared.old_error);
 }
 
-/// A model can learn a lasting change, such as a new load, but not rows that are wrong at random.
-bool shows_real_change(const Comparison& compared, double good_night) {
-  constexpr double kLead = 0.1;
-  if (!compared.mistakes.classes.empty()) {
-    const double old = compared.old_mistakes.share_beyond_chance(compared.mistakes);
-    return compared.mistakes.share() < (1 - kLead) * old;
-  }
-  // A loss that may be negative has no zero of its own.
-  const double zero = std::min(good_night, 0.0);
-  return compared.error - zero < (1 - kLead) * (compared.old_error - zero);
-}
-
 Decision follow_others(OfferReview review) {
   if (review == OfferReview::Open) return Decision::WaitForOthers;
   return review == OfferReview::Declined ? Decision::DeclineLikeOthers : Decision::Take;
@@ -53,9 +41,10 @@ bool is_worse_night(const Evidence& evidence) {
   const Comparison& compared = evidence.compared;
   if (!evidence.is_compared() || !evidence.good_night || !evidence.tonight) return false;
   const double good = *evidence.good_night, now = *evidence.tonight;
-  if (!is_far_above(good, now, compared.mistakes, compared) || shows_real_change(compared, good))
-    return false;
-  if (!does_harm(evidence)) return true;
+  const bool is_new_far = is_far_above(good, now, compared.mistakes, compared);
+  // Wrong rows can be learned too, so a better new model ends no hold.
+  if (!is_new_far && !evidence.is_holding) return false;
+  if (is_new_far && !does_harm(evidence)) return true;
   // If the old model is still right, the fault is the new model's, and not that of the rows.
   const double old =
       compared.is_of_trainer ? compared.old_error : now * compared.old_error / compared.error;

@@ -43,6 +43,7 @@ struct Evidence {
   /// same unit; see good_night.hpp. None if the board does not compare nights.
   std::optional<double> good_night = {}, tonight = {};
   OfferReview review = OfferReview::None;
+  bool is_holding = false;  ///< the board has declined the last model after a worse night
 
   bool is_compared() const { return !forced && compared.samples >= kComparedSamplesMin; }
 };
@@ -58,8 +59,8 @@ enum class Decision {
   DeclineLikeOthers,
 };
 
-/// True if tonight's error is far above that of the good night, and the new model's lead over the
-/// old one does not show a real change. False if only the new model is that bad.
+/// True if tonight's error is far above that of the good night, unless only the new model is that
+/// bad. During a hold, it stays true until the old model is right again.
 bool is_worse_night(const Evidence& evidence);
 
 Decision decide(const Evidence& evidence);

@@ -28,21 +28,28 @@ void add_night_score(const ModelScore& score, Metadata& metadata) {
     metadata.emplace_back(key, config::toml_number(*error));
 }
 
+std::optional<double> night_error(const ModelScore& score) {
+  return good_night_detail::error_of(score).second;
+}
+
+std::optional<double> saved_night_error(const ModelLabels& file, const ModelScore& like) {
+  return from_text<double>(file.text(good_night_detail::error_of(like).first));
+}
+
 void add_nights(const Candidate& candidate, const ModelScore& score, const ModelLabels& in_use,
                 Evidence& evidence) {
   // A forecast holds out its newest samples, so each night's error is that of other days.
   if (!candidate.may_be_held || evidence.has_periods || candidate.job.data.series.forecasts())
     return;
-  const auto [key, error] = good_night_detail::error_of(score);
-  evidence.tonight = error;
-  evidence.good_night = from_text<double>(in_use.text(key));
+  evidence.tonight = night_error(score);
+  evidence.is_holding = candidate.is_holding;
+  evidence.good_night = saved_night_error(in_use, score);
 }
 
 std::string worse_night_text(const Evidence& evidence, const std::string& figures) {
   const double good = evidence.good_night.value_or(0);
   return fmt::format(
-      "the night is much worse than that of the old model, which then had {}, and the new model is "
-      "not clearly better, with {}",
+      "the night is much worse than that of the old model, which then had {}; the new model has {}",
       evidence.compared.mistakes.classes.empty() ? fmt::format("{:.3g}", good)
                                                  : fmt::format("{:.1f} %", 100 * (1 - good)),
       figures);

@@ -13,6 +13,12 @@ namespace signet {
 /// Adds the board's held-out result to the keys of a model that it takes.
 void add_night_score(const ModelScore& score, Metadata& metadata);
 
+/// The figure of a result by which nights are compared.
+std::optional<double> night_error(const ModelScore& score);
+
+/// That figure of the night on which the model was taken; none unless it is of the kind of `like`.
+std::optional<double> saved_night_error(const ModelLabels& file, const ModelScore& like);
+
 /// Sets the fields of `evidence` about nights, unless the candidate is exempt, or `in_use` has no
 /// result of the same kind as the candidate's `score`.
 void add_nights(const Candidate& candidate, const ModelScore& score, const ModelLabels& in_use,

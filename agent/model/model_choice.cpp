@@ -1,6 +1,7 @@
 #include "agent/model/model_choice.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -10,6 +11,7 @@
 #include "agent/model/external_choice.hpp"
 #include "agent/model/good_night.hpp"
 #include "agent/model/measurement.hpp"
+#include "agent/model/newest_rows.hpp"
 #include "agent/model/own_candidate.hpp"
 #include "agent/model/own_model.hpp"
 #include "agent/model/run_levels.hpp"
@@ -26,6 +28,7 @@
 #include "core/platform/log.hpp"
 #include "core/predict/data_figures.hpp"
 #include "core/predict/predictor.hpp"
+#include "core/predict/same_inputs.hpp"
 
 namespace signet {
 
@@ -121,8 +124,7 @@ class Chooser {
       candidate_.run_levels = std::move(saved->normalisation.mean);
     auto own =
         own_candidate(candidate_, [this](const Job& job) { return load_normal(job); }, cancelled);
-    if (own && in_use_ && !candidate_.new_normal)
-      remember_dead_columns(in_use_->model.card.rows.usual_gaps, own->model.card.rows.usual_gaps);
+    if (own && own->data != nullptr) settle_silences(own->data->notes(), own->model.card);
     Choice choice = own || own.error().kind != ErrorKind::Unavailable
                         ? judge(own)
                         : Choice{OfferOutcome::Failed, own.error().message};
@@ -145,13 +147,38 @@ class Chooser {
     return written ? choice : not_written(written.error());
   }
 
+  void settle_silences(const DataNotes& log, ModelCard& card) const {
+    if (candidate_.new_normal)
+      accept_dead_columns(log.open_silences, card.rows.usual);
+    else if (in_use_)
+      inherit_silences(in_use_->model.card.rows.usual, log.open_silences, card.rows.usual);
+  }
+
+  /// After the decision, but before the candidate is written.
+  void add_newest_rows(const OwnCandidate& own, Choice& choice) {
+    const bool is_taken = choice.outcome == OfferOutcome::Taken;
+    const bool has_rival = in_use_ && have_same_task(own.model.card, in_use_->model.card);
+    const bool can_keep = has_rival && have_same_inputs(own.model.card, in_use_->model.card);
+    if (own.data == nullptr || (!is_taken && !can_keep)) return;
+    NewestLook look =
+        look_at_newest_rows(candidate_, is_taken ? own.model : in_use_->model, choice.score,
+                            *own.data, has_rival ? &in_use_->labels : nullptr);
+    choice.newest_rows = std::move(look.found);
+    std::ranges::move(look.keys, std::back_inserter(candidate_.labels));
+  }
+
   Result<BoardSamples> load_normal(const Job& job) {
     auto loaded = load_with_whole_log(load_, job);
     if (!loaded) return loaded;
     if (loaded->whole_log) whole_log_ = loaded->whole_log;
-    if (!in_use_ || candidate_.new_normal || is_provisional(*in_use_) ||
-        !can_find_episodes(in_use_->model.card, job))
+    const bool judges = in_use_ && !candidate_.new_normal && !is_provisional(*in_use_) &&
+                        can_find_episodes(in_use_->model.card, job);
+    if (judges && loaded->episodes_of == judge_key(in_use_->labels)) {
+      left_out_ = loaded->left_out;
       return loaded;
+    }
+    if (loaded->left_out.percent > 0) loaded = loaded->read_all();
+    if (!loaded || !judges) return loaded;
     auto normal =
         normal_rows(finished_model(in_use_->model.card, in_use_->model.parameters, nullptr),
                     *loaded->data, left_out_);
@@ -182,6 +209,7 @@ class Chooser {
     choice.is_compared = found.evidence.is_compared();
     if (choice.outcome == OfferOutcome::Declined && is_worse_night(found.evidence))
       choice.check = OfferCheck::WorseNight;
+    add_newest_rows(*own, choice);
     if (choice.outcome != OfferOutcome::Taken) return choice;
     // These would be figures of the data in a file with a privacy guarantee.
     if (own->data != nullptr && !candidate_.job.privacy.enabled()) {

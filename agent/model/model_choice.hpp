@@ -45,6 +45,7 @@ struct Candidate {
   bool may_be_held = false;                ///< after a much worse night; see good_night.hpp
   OfferReview review = OfferReview::None;  ///< see ModelOffer
   std::optional<double> first_loss = {};   ///< see ModelOffer
+  bool is_holding = false;                 ///< see Evidence
 };
 
 struct Choice {
@@ -58,6 +59,8 @@ struct Choice {
   bool awaits_data = false;  ///< the board has kept its model, and could not read its data
   OfferCheck check = OfferCheck::Usual;
   bool is_compared = false;  ///< the outcome follows from a comparison of both models
+  /// Of the model that is in use afterwards; none if the board has not looked.
+  std::optional<NewestRows> newest_rows = {};
 };
 
 /// The only way into use. Adapts the candidate if its job says so, compares it with the job's model

@@ -72,6 +72,12 @@ void mark_if_provisional(const BaselineOrigin& origin, const DataSpec& spec, Met
   if (!judges) labels.emplace_back(kJudgesKey, "no");
 }
 
+std::string judge_key(const ModelLabels& file) {
+  std::uint64_t key = 0;
+  for (const auto& [name, text] : file.metadata) key = mix(key, hash_text(text));
+  return std::to_string(key);
+}
+
 bool can_find_episodes(const ModelCard& model, const Job& job) {
   const SeriesSpec &own = model.data.series, &wanted = job.data.series;
   return !model.baseline.empty() && !model.normal_errors.empty() &&
@@ -80,7 +86,7 @@ bool can_find_episodes(const ModelCard& model, const Job& job) {
          std::ranges::is_permutation(model.data.table.logarithms, job.data.table.logarithms);
 }
 
-Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& left_out) {
+Result<Dataset> normal_rows(TrainedModel model, Dataset data, LeftOut& left_out) {
   std::map<std::int64_t, std::vector<std::size_t>> all_series;
   for (std::size_t i = 0; i < data.origins().series.size(); ++i)
     all_series[data.origins().series[i]].push_back(i);
@@ -104,15 +110,19 @@ Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& le
         left_out.lasts = true;
     }
   }
-  std::vector<std::size_t> kept;
-  for (std::size_t i = 0; i < data.size(); ++i)
-    if (!is_left_out[i] || data.origins().is_marked(i)) kept.push_back(i);
-  if (kept.size() == data.size()) return data;
-  left_out.percent =
-      static_cast<std::uint32_t>(100 - std::uint64_t{100} * kept.size() / data.size());
-  if (kept.size() > kTooFewRows) return data.pick(kept);
+  std::size_t kept = 0;
+  for (std::size_t i = 0; i < data.size(); ++i) {
+    is_left_out[i] = is_left_out[i] && !data.origins().is_marked(i);
+    kept += is_left_out[i] ? 0U : 1U;
+  }
+  if (kept == data.size()) return data;
+  left_out.percent = static_cast<std::uint32_t>(100 - std::uint64_t{100} * kept / data.size());
+  if (kept > kTooFewRows) {
+    data.leave_out(is_left_out);
+    return data;
+  }
   return make_error(ErrorKind::Mismatch,
-                    "only " + std::to_string(kept.size()) + " of " + std::to_string(data.size()) +
+                    "only " + std::to_string(kept) + " of " + std::to_string(data.size()) +
                         " rows are normal for the model in use",
                     "if the others are normal now, run `signet deploy RUN BOARD --new-normal`",
                     Cause::NoNormalRows);

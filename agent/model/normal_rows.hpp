@@ -5,19 +5,13 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "agent/data/board_samples.hpp"
 #include "agent/model/stored_model.hpp"
 #include "core/base/result.hpp"
 #include "core/job/job.hpp"
 #include "core/model/file/trained_model.hpp"
 
 namespace signet {
-
-class Dataset;
-
-struct LeftOut {
-  std::uint32_t percent = 0;  ///< of the samples, rounded up
-  bool lasts = false;         ///< a long episode reaches the end of the log
-};
 
 /// How a board has come by the baseline of a model that it takes.
 struct BaselineOrigin {
@@ -33,12 +27,15 @@ struct BaselineOrigin {
 void mark_if_provisional(const BaselineOrigin& origin, const DataSpec& spec, Metadata& labels);
 bool is_provisional(const StoredModel& file);
 
+/// Stands for a model and its baseline, in BoardSamples::episodes_of.
+std::string judge_key(const ModelLabels& file);
+
 /// True if `model` has a baseline, and can score the samples of `job`.
 bool can_find_episodes(const ModelCard& model, const Job& job);
 
 /// `data` without the episodes that `model` flags, except for the rows of normal periods. Fails
 /// with Cause::NoNormalRows if that leaves 200 samples or fewer. If the columns have changed,
 /// nothing is left out, with a warning.
-Result<Dataset> normal_rows(TrainedModel model, const Dataset& data, LeftOut& left_out);
+Result<Dataset> normal_rows(TrainedModel model, Dataset data, LeftOut& left_out);
 
 }  // namespace signet

@@ -132,6 +132,7 @@ OfferResult consider_offer(const OfferClient::Fetched& fetched, const OfferedTo&
   candidate->first_loss = offer.first_loss;
   // A board that hides its decisions could not tell the owner of a hold.
   candidate->may_be_held = !is_private;
+  candidate->is_holding = board.is_holding;
   candidate->probe = [&](const DataSpec& inputs) {
     return probe_inputs(board.config, offer.job, inputs);
   };

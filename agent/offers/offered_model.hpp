@@ -14,6 +14,7 @@ struct OfferedTo {
   AgentConfig config;
   /// The parameters of the best round of the run that has just ended, which no file has; or null.
   std::shared_ptr<const std::vector<float>> best = nullptr;
+  bool is_holding = false;  ///< its model of the offered job; see good_night.hpp
 };
 
 struct OfferResult {

@@ -161,6 +161,7 @@ Status Disclosure::fill(const Job& job, const DataSummary& exact, Hello& hello) 
   sent.slow_rows = exact.slow_rows;
   sent.has_unreadable_times = exact.has_unreadable_times;
   sent.left_out_percent = exact.left_out_percent;
+  if (!begun_) sent.often_empty = exact.often_empty;
   sent.row_interval_ms = exact.row_interval_ms;
   if (job.evaluate.holdout && exact.held_out)
     sent.held_out = *exact.held_out < kGroupMin ? 0 : *exact.held_out;

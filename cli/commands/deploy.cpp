@@ -53,8 +53,9 @@ void add_deploy_command(CommandLine& line) {
   command.list("boards", options->order.boards, "BOARD", "Boards to offer it to; default: all");
   command.flag("--force", options->order.force,
                "Use this model even if a board's current one is better, e.g. to roll back");
-  command.flag("--new-normal", options->order.new_normal,
-               "For an anomaly model: accept all rows that the boards now have as normal");
+  command.flag(
+      "--new-normal", options->order.new_normal,
+      "Accept the boards' present rows as normal: their anomalies, dead sensors and errors");
   options->asking.add_to(command, kRunOrderTimeout);
   command.examples({"sudo signet deploy 3", "sudo signet deploy 2 attic cellar --force"});
   command.on_parsed(

@@ -41,7 +41,15 @@ void merge_inputs(const ModelCard& board, float share, ModelCard& all) {
   if (board.rests_at_zero != all.rests_at_zero) all.rests_at_zero.clear();
   all.rows.recording_rows_max =
       std::max(all.rows.recording_rows_max, board.rows.recording_rows_max);
-  add_gaps(board.rows.usual_gaps, all.rows.usual_gaps);
+  // One file serves all boards, so it must not miss a sensor that one of them never had.
+  std::vector<std::string> lacking;
+  for (const ModelCard* card : {&board, &std::as_const(all)})
+    if (const auto gaps = card->rows.usual.gaps.find(group_key(""));
+        gaps != card->rows.usual.gaps.end() && !card->has_normal_verdict())
+      for (const auto& [column, rows] : gaps->second)
+        if (rows == kEndlessGap) lacking.push_back(column);
+  add_silences(board.rows.usual, all.rows.usual);
+  excuse_gaps(lacking, all.rows.usual);
   if (board.seen.low.empty()) return;
   if (all.seen.low.empty()) {
     all.seen = board.seen;

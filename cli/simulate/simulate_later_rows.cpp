@@ -5,6 +5,7 @@
 
 #include "coordinator/model/given_model.hpp"
 #include "core/base/error.hpp"
+#include "core/data/eras.hpp"
 #include "core/platform/files/files.hpp"
 #include "core/platform/log.hpp"
 #include "core/predict/alarms/fault_search.hpp"
@@ -30,6 +31,7 @@ Status add_levels(const Dataset& log, std::int64_t until_ms, ModelCard& card) {
 
 Status keep_training_rows(const Job& job, TrainedModel model, std::int64_t until_ms,
                           const std::string& path, const DataFiles& files, Dataset& log) {
+  model.card.eras.clear();  // They may be those of another board.
   if (job.normalise == Normalise::Level)
     if (auto added = add_levels(log, until_ms, model.card); !added) return added;
   const ModelCard card = model.card;
@@ -40,21 +42,34 @@ Status keep_training_rows(const Job& job, TrainedModel model, std::int64_t until
   return check_rows_left(log, job.data);
 }
 
+/// Without a model in use, all unmarked rows are healthy.
+Status keep_all_rows(const Job& job, SimulationData& data) {
+  if (job.normalise != Normalise::Level) return {};
+  for (SimulatedBoard& board : data.boards) {
+    Dataset moved = *board.data;
+    move_to_newest_era(moved, job.data);
+    if (!moved.notes().eras.empty()) board.data = std::make_shared<const Dataset>(std::move(moved));
+  }
+  return {};
+}
+
 }  // namespace simulate_later_rows_detail
 
 Status leave_out_rows_near_alarms(const SimulateCommand& command, const Job& job,
                                   SimulationData& data) {
-  if (job.start.empty() || !takes_labels_from_periods(job.data)) return {};
+  using simulate_later_rows_detail::keep_all_rows;
+  if (!takes_labels_from_periods(job.data)) return {};
+  if (job.start.empty()) return keep_all_rows(job, data);
   const auto file = read_file(start_path(job, command.job_file));
   const auto start = file ? read_shared_model(*file) : file.error();
   // Other files only give parameters, and their errors are those of the start.
-  if (!start || !names_faults(start->card)) return {};
+  if (!start || !names_faults(start->card)) return keep_all_rows(job, data);
   const auto period = start->card.trained_period;
   if (!period) {
     log_warning(
         "the starting model does not say when its training data end, so all unmarked rows count as "
         "normal; to leave out those near its alarms, start from a board's model file");
-    return {};
+    return keep_all_rows(job, data);
   }
   for (std::size_t i = 0; i < data.boards.size(); ++i) {
     SimulatedBoard& board = data.boards[i];

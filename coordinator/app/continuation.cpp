@@ -61,8 +61,8 @@ Result<RunOrigin> origin_after(const std::optional<RunResult>& start, const Job&
   const auto trained =
       saved ? parse_stored_job(saved->result.settings, "saved job") : saved.error();
   if (!trained) return trained.error();
-  RunOrigin origin{earlier.revocations, number, 0, before->fresh_samples,
-                   last.rule == kCarryRuleName};
+  RunOrigin origin{earlier.revocations,         number,       0, before->fresh_samples,
+                   last.rule == kCarryRuleName, before->marks};
   for (const AgentAnswer& agent : saved->agents) origin.samples += agent.findings.samples;
   if (trained->start != kContinuedModel) origin.fresh_samples = origin.samples;
   // A model keeps the normalisation of its first run, which may hide inputs that a short log lacks.
@@ -121,7 +121,23 @@ Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,
 }
 
 Status drop_origin(const std::string& folder) {
-  return save_origin(folder, {read_origin(folder).value_or(RunOrigin()).revocations});
+  const RunOrigin before = read_origin(folder).value_or(RunOrigin());
+  return save_origin(folder, {.revocations = before.revocations, .marks = before.marks});
+}
+
+bool has_other_marks(const RunOrigin& origin, const MarkDigests& marks) {
+  return std::ranges::any_of(marks, [&origin](const auto& board) {
+    const auto known = origin.marks.find(board.first);
+    return board.second != (known == origin.marks.end() ? 0 : known->second);
+  });
+}
+
+Status save_marks_of_new_model(const std::string& folder, MarkDigests marks) {
+  auto origin = read_origin(folder);
+  std::erase_if(marks, [](const auto& board) { return board.second == 0; });
+  if (!origin || origin->marks == marks) return {};
+  origin->marks = std::move(marks);
+  return save_origin(folder, *origin);
 }
 
 bool can_continue(const std::string& folder, const Job& job, const std::set<std::string>& classes) {

@@ -37,6 +37,15 @@ Status plan_origin(const RunRequest& request, const EarlierRuns& earlier,
 /// Makes the run in `folder` train a new model when it is opened again. Fails like plan_origin().
 Status drop_origin(const std::string& folder);
 
+/// See RunOrigin::marks.
+using MarkDigests = std::map<std::string, std::uint64_t>;
+
+/// True if a board's marks have changed. A few rounds would not teach them to the continued model.
+bool has_other_marks(const RunOrigin& origin, const MarkDigests& marks);
+
+/// Does nothing for a job that never continues. Fails like save_origin().
+Status save_marks_of_new_model(const std::string& folder, MarkDigests marks);
+
 /// True if the folder's copy has the inputs and outputs of the complete `job`, and the gathered
 /// `classes` if there are any.
 bool can_continue(const std::string& folder, const Job& job, const std::set<std::string>& classes);

@@ -285,6 +285,7 @@ void EventLoop::perform(const BeginSizing& /*action*/) {
 void EventLoop::perform(const CompleteRun& action) {
   run_->job = action.job;
   run_->gathered_classes = action.classes;
+  run_->marks = action.marks;
   work_off([this]() -> Worker::Completion {
     auto failed = prepare_run(*run_);
     if (!failed) failed = open_run(*run_);

@@ -198,9 +198,17 @@ std::optional<Failure> prepare_sizing(Run& run) {
 
 void continue_if_possible(Run& run) {
   const auto origin = std::exchange(run.origin, std::nullopt);
-  if (!origin) return;
-  if (!can_continue(run.folder, run.job, run.gathered_classes))
-    return log_info("the run trains a new model: the inputs or classes have changed");
+  const bool fits = origin && can_continue(run.folder, run.job, run.gathered_classes);
+  if (!fits || has_other_marks(*origin, run.marks)) {
+    if (origin)
+      log_info("the run trains a new model: the {} have changed",
+               fits ? "marks or levels" : "inputs or classes");
+    // After a failure, the next run trains a new model too.
+    if (!run.folder.empty() && !run.marks.empty())
+      if (auto saved = save_marks_of_new_model(run.folder, run.marks); !saved)
+        log_warning("{}", saved.error().message);
+    return;
+  }
   run.job = continuing(run.job, *origin, run.options.overrides);
   run.continued = origin->run;
   log_info("the run continues the model of run {}; `signet start --fresh` trains a new one",

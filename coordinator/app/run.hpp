@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -35,8 +36,9 @@ struct Run {
   std::optional<GivenModel> given;     // from model.start, until the run is opened
   std::optional<RunOrigin> origin;  // of a model to continue, until the sizes show whether it fits
   std::uint64_t continued = 0;      // the run of that model if it fits
-  std::set<std::string> gathered_classes;  // with the sizes
-  std::uint64_t settings = 0;              // see settings_digest(); only under `serve`
+  std::set<std::string> gathered_classes;      // with the sizes
+  std::map<std::string, std::uint64_t> marks;  // the same; see RunOrigin
+  std::uint64_t settings = 0;                  // see settings_digest(); only under `serve`
   std::unique_ptr<Store> store;
   std::unique_ptr<RoundMachine> machine;
 

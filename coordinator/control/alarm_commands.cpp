@@ -11,9 +11,10 @@
 
 namespace signet {
 
-std::string AlarmCommands::command(const std::string& job, const NewLine& line) const {
-  const LabelCall call{"signet label " + name_word(board_),
-                       book_.log_of(job) == 0 ? "" : " --job=" + job};
+std::string mark_command(const std::string& board, const AlarmBook& book, const std::string& job,
+                         const NewLine& line) {
+  const LabelCall call{"signet label " + name_word(board),
+                       book.log_of(job) == 0 ? "" : " --job=" + job};
   const auto text = answer_command(call, line);
   return text ? *text : "";
 }

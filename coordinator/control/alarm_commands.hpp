@@ -17,6 +17,10 @@ struct ListedAlarm {
   std::optional<LogTime> unanswered_from;
 };
 
+/// The command that makes a mark in the job's log on a board; "" if a name cannot be typed.
+std::string mark_command(const std::string& board, const AlarmBook& book, const std::string& job,
+                         const NewLine& line);
+
 /// Writes the commands that answer the alarms of one board.
 class AlarmCommands {
  public:
@@ -29,8 +33,9 @@ class AlarmCommands {
   std::vector<std::string> for_all() const;
 
  private:
-  /// "" if a name cannot be typed.
-  std::string command(const std::string& job, const NewLine& line) const;
+  std::string command(const std::string& job, const NewLine& line) const {
+    return mark_command(board_, book_, job, line);
+  }
   NewLine confirmation(const ListedAlarm& one, NewLine line) const;
 
   const std::string& board_;

@@ -18,6 +18,7 @@ struct Affected {
   bool is_of_trainers = false;           ///< their trainers have data that are not finite
   /// Of Problem::AlarmsUnknown: each cause that needs action, and its boards.
   std::vector<std::pair<AlarmSilence, std::vector<std::string>>> silences = {};
+  std::string command = {};  ///< of Problem::Drift: it accepts the first board's new level
 };
 
 /// The problems of a job's boards, and of other boards that use its models.

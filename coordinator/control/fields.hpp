@@ -295,9 +295,18 @@ void each_field(Is<ClassMistakes> auto& a, auto&& visit) {
   visit("wrong", a.wrong);
 }
 
+void each_field(Is<Drift> auto& d, auto&& visit) {
+  visit("column", d.column);
+  visit("from_ms", d.from.clock_ms);
+  visit("from_offset_min", d.from.offset_min);
+  visit("to_ms", d.to.clock_ms);
+  visit("to_offset_min", d.to.offset_min);
+}
+
 void each_field(Is<AlarmReport> auto& a, auto&& visit) {
   visit("left_out_percent", a.left_out_percent);
   visit.later("unanswered_in_1000", a.unanswered_in_1000);
+  visit.if_any("drift", a.drift);
 }
 
 void each_field(Is<ModelAlarms> auto& a, auto&& visit) {

@@ -195,13 +195,27 @@ Words of_worse_night(const Affected& affected, const std::string& job,
                     "If the data are correct, run", overruling(affected, job, deployments));
 }
 
+Words of_lost_hold(const Affected& affected, const std::string& job,
+                   const Deployments& deployments) {
+  return with_order(
+      "the model from before a much worse night is lost: " +
+          names_text(affected.boards, kBoardsNamed),
+      repair_rows(affected.boards) + " Then start the job again.", "Once the data are correct, run",
+      order_for(deployments, job, Wanted::Sound, {.boards = affected.boards, .force = true}));
+}
+
+/// The order that makes the present rows of these boards their normal ones.
+std::optional<Remedy> accepting(const Affected& affected, const std::string& job,
+                                const Deployments& deployments) {
+  return order_for(deployments, job, Wanted::Sound,
+                   {.boards = affected.boards, .new_normal = true});
+}
+
 Words of_lasting_anomaly(const Affected& affected, const std::string& job,
                          const Deployments& deployments) {
   const std::string names = names_text(affected.boards, kBoardsNamed);
-  return with_order(
-      "a lasting anomaly: " + names, "Inspect what " + names + " measures.",
-      "If its state is normal now, run",
-      order_for(deployments, job, Wanted::Sound, {.boards = affected.boards, .new_normal = true}));
+  return with_order("a lasting anomaly: " + names, "Inspect what " + names + " measures.",
+                    "If its state is normal now, run", accepting(affected, job, deployments));
 }
 
 Words of_no_model(const Affected& affected, const std::string& job,
@@ -285,6 +299,23 @@ Words of_boards(Problem kind, const Affected& affected, const std::string& name,
     case Problem::NotInModel: return {"the model lacks " + names};
     case Problem::OddData: return of_odd_data(affected, name, deployments);
     case Problem::WorseNight: return of_worse_night(affected, name, deployments);
+    case Problem::LostHold: return of_lost_hold(affected, name, deployments);
+    case Problem::DeadColumn:
+      return with_order("a sensor is empty or frozen: " + affected.detail,
+                        "Check the sensor. Until it works, there are no answers that depend on it.",
+                        "If it was removed, or its value is right, run",
+                        accepting(affected, name, deployments));
+    case Problem::WrongModel:
+      return with_order("the model is wrong on the newest rows: " + names,
+                        "Check the sensors and the newest rows of " + names +
+                            ". If the machine has changed, the next runs may learn that.",
+                        "To accept the larger error, run", accepting(affected, name, deployments));
+    case Problem::Drift:
+      return {"a drift may hide faults: " + affected.detail,
+              "Check the machine and the sensor. If the readings of " +
+                  quoted_text(affected.boards.front()) +
+                  " are healthy, the next run takes their new level after this mark",
+              affected.command};
     case Problem::SlowRows:
       return {"slower rows are left out: " + names,
               "Add data.interval to the job, with the value of its data.row_interval."};

@@ -146,6 +146,8 @@ void each_model_field(Model& m, unsigned& outcome, Visit&& visit) {
   visit.later("balanced_accuracy", m.score.balanced_accuracy);
   visit.later("alarms", m.alarms);
   visit.later("check", m.check);
+  visit.if_any("dead_columns", m.newest_rows.dead_columns);
+  visit.if_any("mispredicts", m.newest_rows.are_mispredicted);
 }
 
 template <typename Name, typename Schedule, typename Visit>
@@ -250,6 +252,7 @@ std::string deployments_text(const DeploymentRecord& record) {
   return print_json(Json{{"version", saved_deployments_detail::kVersion},
                          {"last_id", record.last_id},
                          {"revocations", record.revocations},
+                         {"lost_holds", record.lost_holds},
                          {"offers", std::move(offers)},
                          {"boards", std::move(boards)},
                          {"jobs", std::move(jobs)},
@@ -270,6 +273,7 @@ Result<DeploymentRecord> read_deployments(std::string_view text) {
                           migrate_deployments(json, version);
   reader("last_id", record.last_id);
   reader.later("revocations", record.revocations);
+  reader.later("lost_holds", record.lost_holds);
   const bool whole =
       is_current && reader.wrong.empty() &&
       read_each(json, "offers",

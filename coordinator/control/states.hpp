@@ -137,6 +137,10 @@ enum class Problem {
   NotInModel,    ///< the job needs all its boards, but its model was offered without this one
   OddData,
   WorseNight,  ///< it keeps its model, because its error is far above that of its last good night
+  LostHold,    ///< it has lost the model that it kept after a worse night
+  DeadColumn,
+  WrongModel,  ///< the error on its newest rows is far above the usual one
+  Drift,       ///< a column has left its level in the direction that hides a fault
   AlikeClasses,
   SlowRows,  ///< the job leaves out many of its rows
   UnreadableTimes,
@@ -173,6 +177,10 @@ inline constexpr std::array kProblemWords{"",
                                           "not_in_model",
                                           "odd_data",
                                           "worse_night",
+                                          "lost_hold",
+                                          "dead_column",
+                                          "wrong_model",
+                                          "drift",
                                           "alike_classes",
                                           "slow_rows",
                                           "unreadable_times",

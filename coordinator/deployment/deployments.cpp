@@ -114,6 +114,7 @@ Status Deployments::deploy(const DeployRun& order, const RunAttendance& run, Sav
     if (order.boards.empty() && one.offer.run == offer.offer.run)
       one.offer.review = OfferReview::None;
   note(run.job, RunDeployed{order, run, has_rival(offer.offer)});
+  if (order.is_forced()) end_lost_holds(run.job, order.boards);
   offer.boards = order.boards;
   offer.offer.forced = order.is_forced();
   offer.offer.new_normal = order.new_normal;
@@ -168,6 +169,35 @@ void Deployments::count_decisions(const std::string& board, const std::vector<Bo
       note(saved.offer.job,
            BoardDecided{saved.number(), board, decision->outcome == OfferOutcome::Taken});
   }
+}
+
+/// The board still has its last report.
+void Deployments::note_lost_holds(const std::string& board, const std::vector<BoardModel>& models) {
+  for (const BoardModel& before : record_.boards.at(board).models) {
+    if (before.check != OfferCheck::WorseNight || has_lost_hold(before.job, board)) continue;
+    const auto now = std::ranges::find(models, before.job, &BoardModel::job);
+    if (now != models.end() && now->run == before.run) continue;
+    const bool has_compared =
+        now != models.end() && deployments_detail::is_result_of_comparison(*now);
+    const bool is_overruled = std::ranges::any_of(record_.offers, [&](const SavedOffer& one) {
+      return one.offer.job == before.job && one.offer.forced && one.offer.id > before.offer &&
+             one.is_for(board);
+    });
+    if (!has_compared && !is_overruled) record_.lost_holds[before.job].push_back(board);
+  }
+}
+
+/// An empty list means all boards.
+void Deployments::end_lost_holds(const std::string& job, const std::vector<std::string>& boards) {
+  const auto found = record_.lost_holds.find(job);
+  if (found == record_.lost_holds.end()) return;
+  for (const std::string& board : boards) std::erase(found->second, board);
+  if (boards.empty() || found->second.empty()) record_.lost_holds.erase(found);
+}
+
+bool Deployments::has_lost_hold(const std::string& job, const std::string& board) const {
+  const auto found = record_.lost_holds.find(job);
+  return found != record_.lost_holds.end() && std::ranges::count(found->second, board) > 0;
 }
 
 /// An offer stays while it is the newest of its job for some board, or the newest of a model that
@@ -378,6 +408,7 @@ bool Deployments::report(const std::string& board, std::vector<BoardModel> model
       record_.last_id = std::max(record_.last_id, model.offer);
   deployments_detail::count_declines(models, known);
   count_decisions(board, models);
+  note_lost_holds(board, models);
   count(known, false);
   known.models = std::move(models);
   count(known, true);
@@ -394,6 +425,7 @@ void Deployments::rename(const std::string& from, const std::string& to) {
   if (auto entry = record_.boards.extract(from)) record_.boards[to] = std::move(entry.mapped());
   for (SavedOffer& one : record_.offers)
     for (auto* boards : {&one.boards, &one.odd_boards}) std::ranges::replace(*boards, from, to);
+  for (auto& [job, boards] : record_.lost_holds) std::ranges::replace(boards, from, to);
   for (const auto& [name, known] : record_.jobs) note(name, NameChanged{from, to});
 }
 

@@ -74,6 +74,9 @@ struct DeploymentRecord {
   std::map<std::string, JobHistory> jobs = {};
   std::uint64_t revocations = 0;  ///< no model from before the last one is trained further
   std::map<std::string, JobSchedule> schedules = {};  ///< of jobs that have an age, or are retired
+  /// By job, the boards that have lost their model during a hold. They cannot tell any more whether
+  /// their rows are repaired, so only an order of the owner ends this.
+  std::map<std::string, std::vector<std::string>> lost_holds = {};
 
   bool operator==(const DeploymentRecord&) const = default;
 };
@@ -117,6 +120,9 @@ class Deployments {
   /// See BoardWait::usual_samples. None if the reference has other `settings`.
   std::map<std::string, std::uint64_t> usual_samples(const std::string& job,
                                                      std::uint64_t settings) const;
+  /// See DeploymentRecord::lost_holds.
+  bool has_lost_hold(const std::string& job, const std::string& board) const;
+
   /// It is empty until a run of the job has finished.
   const JobHistory& history(const std::string& job) const;
   /// What the board has last reported of the job; null: nothing.
@@ -165,6 +171,8 @@ class Deployments {
   void offer_to_all(SavedOffer offer, std::int64_t now);
   void follow_reviews(const std::string& job);
   void drop_superseded();
+  void note_lost_holds(const std::string& board, const std::vector<BoardModel>& models);
+  void end_lost_holds(const std::string& job, const std::vector<std::string>& boards);
   void drop_board(const std::string& board);
 
   DeploymentRecord record_;

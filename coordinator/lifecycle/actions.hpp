@@ -29,7 +29,8 @@ struct BeginSizing {};
 /// Open the run with this job. Answer with completed() or fail().
 struct CompleteRun {
   Job job;
-  std::set<std::string> classes = {};  ///< the gathered ones
+  std::set<std::string> classes = {};               ///< the gathered ones
+  std::map<std::string, std::uint64_t> marks = {};  ///< each board's DataSizes::marks_digest
 };
 /// Start the round machine, and pass it the events that Lifecycle::receive() leaves to it. Answer
 /// with ended() when its results are saved.

@@ -235,7 +235,7 @@ void Lifecycle::step_sizing(const CoordinatorEvent& event, const std::string& se
   Result<Job> job = *sizing_->result();
   if (!job) return fail(job.error());
   invited_ = sizing_->respondents();
-  CompleteRun complete{*std::move(job), sizing_->classes()};
+  CompleteRun complete{*std::move(job), sizing_->classes(), sizing_->marks()};
   dismiss_agents();
   add(std::move(complete));
 }

@@ -250,6 +250,13 @@ void Sizing::note_other_shapes(const DataSizes& usual) {
                                     "list the columns in data.features");
 }
 
+std::map<std::string, std::uint64_t> Sizing::marks() const {
+  std::map<std::string, std::uint64_t> digests;
+  for (const auto& [name, sizes] : boards_)
+    if (sizes) digests[name] = sizes->marks_digest;
+  return digests;
+}
+
 std::set<std::string> Sizing::classes() const {
   std::set<std::string> names(test_.classes.begin(), test_.classes.end());
   for (const auto& [name, sizes] : boards_)

@@ -41,6 +41,9 @@ class Sizing {
   const std::map<std::string, std::optional<DataSizes>>& boards() const { return boards_; }
   /// The gathered classes of the boards and the test data.
   std::set<std::string> classes() const;
+
+  /// The DataSizes::marks_digest of each board that has answered.
+  std::map<std::string, std::uint64_t> marks() const;
   /// True if the job takes its labels from periods, and these classes are only the normal one.
   bool lacks_faults() const;
   /// See DataSizes::has_unused_marks.

@@ -16,6 +16,7 @@ void each_origin_field(Origin& origin, Visit&& visit) {
   visit("samples", origin.samples);
   visit("fresh_samples", origin.fresh_samples);
   visit("carries", origin.carries);
+  visit.if_any("marks", origin.marks);
 }
 
 }  // namespace run_origin_detail

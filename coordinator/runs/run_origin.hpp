@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -19,6 +20,8 @@ struct RunOrigin {
   std::uint64_t samples = 0;  ///< of that run
   std::uint64_t fresh_samples = 0;  ///< of the last run that began with a new model
   bool carries = false;             ///< that run had votes with a carry
+  /// Each board's DataSizes::marks_digest when it last trained the model.
+  std::map<std::string, std::uint64_t> marks = {};
 };
 
 /// None if the run has no readable one.

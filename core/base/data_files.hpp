@@ -48,10 +48,20 @@ struct DataFiles {
   std::function<std::int32_t(std::int64_t utc_ms)> zone_offset_ms = {};
   /// By the path of a log: a further table of periods that is not beside it, and need not exist.
   std::map<std::string, std::string> further_periods = {};
+  /// By the path of a log: the folder of its kept rows (kept_rows.hpp), which need not exist.
+  std::map<std::string, std::string> kept_rows = {};
   /// Logs and tables of periods are read as if they ended before this time.
   std::optional<LogTime> end = {};
   /// Rows before this time give no samples, but later ones may need them.
   std::optional<LogTime> samples_from = {};
 };
+
+/// Sets DataFiles::further_periods. The rows that are kept for NAME.periods are in NAME.faults.
+inline void use_further_periods(const std::map<std::string, std::string>& tables,
+                                DataFiles& files) {
+  files.further_periods = tables;
+  for (const auto& [log, table] : tables)
+    files.kept_rows[log] = table.substr(0, table.rfind('.')) + ".faults/";
+}
 
 }  // namespace signet

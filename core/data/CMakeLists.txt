@@ -1,5 +1,6 @@
 add_library(signet_data STATIC
-  array.cpp batch.cpp dataset.cpp dataset_windows.cpp feature_rows.cpp levels.cpp names.cpp outlying_boards.cpp
+  array.cpp batch.cpp dataset.cpp dataset_windows.cpp era_shifts.cpp eras.cpp feature_rows.cpp level_samples.cpp
+  levels.cpp names.cpp outlying_boards.cpp
   sampler.cpp saved_dataset.cpp summary.cpp training_draws.cpp trivial_answer.cpp usual_gaps.cpp whitening.cpp
   anomaly/baseline.cpp anomaly/error_counts.cpp anomaly/running.cpp anomaly/usual_day.cpp
   derived/changes.cpp derived/derived_names.cpp derived/logarithms.cpp derived/patterns.cpp derived/spectrum.cpp

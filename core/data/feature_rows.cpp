@@ -1,6 +1,7 @@
 #include "core/data/feature_rows.hpp"
 
 #include <algorithm>
+#include <cstring>
 #include <numeric>
 #include <utility>
 
@@ -176,6 +177,61 @@ FeatureRows FeatureRows::pick(std::span<const std::size_t> indices) const {
   rows.all_ = false;
   rows.size_ = indices.size();
   return rows;
+}
+
+namespace {
+
+/// Whole rows of floats from another file, changed.
+class ChangedFile final : public ValueFile {
+ public:
+  ChangedFile(std::shared_ptr<const ValueFile> file, std::size_t width,
+              FeatureRows::ChangeRow change)
+      : file_(std::move(file)), width_(width), change_(std::move(change)) {}
+
+  Status write(std::uint64_t /*at*/, ByteView /*bytes*/) override {
+    return Error{ErrorKind::Denied, "changed rows cannot be written"};
+  }
+
+  Status read(std::uint64_t at, std::span<std::byte> into) const override {
+    if (auto done = file_->read(at, into); !done) return done;
+    std::vector<float> row(width_);
+    const std::size_t bytes = width_ * sizeof(float);
+    for (std::size_t i = 0; i < into.size(); i += bytes) {
+      std::memcpy(row.data(), &into[i], bytes);
+      change_(static_cast<std::size_t>((at + i) / bytes), row);
+      std::memcpy(&into[i], row.data(), bytes);
+    }
+    return {};
+  }
+
+ private:
+  std::shared_ptr<const ValueFile> file_;
+  std::size_t width_;
+  FeatureRows::ChangeRow change_;
+};
+
+}  // namespace
+
+void FeatureRows::change(ChangeRow change) {
+  SIGNET_CHECK(!are_bytes(), "rows of floats");
+  if (values_) {
+    if (values_.use_count() > 1) values_ = std::make_shared<Values>(*values_);
+    const std::span values(std::get<std::vector<float>>(*values_));
+    for (std::size_t row = 0; row < size_; ++row) change(row, values.subspan(row * width_, width_));
+    return;
+  }
+  std::vector<std::uint32_t> own_rows(picked_.empty() ? 0 : std::ranges::max(picked_) + 1);
+  for (std::uint32_t row = 0; row < picked_.size(); ++row) own_rows[picked_[row]] = row;
+  auto in_file = [own_rows = std::move(own_rows), order = order_, change = std::move(change)](
+                     std::size_t row, std::span<float> values) {
+    if (!own_rows.empty()) row = own_rows[row];
+    if (order.empty()) return change(row, values);
+    std::vector<float> ordered(values.size());
+    for (std::size_t i = 0; i < order.size(); ++i) ordered[i] = values[order[i]];
+    change(row, ordered);
+    for (std::size_t i = 0; i < order.size(); ++i) values[order[i]] = ordered[i];
+  };
+  file_ = std::make_shared<ChangedFile>(std::move(file_), width_, std::move(in_file));
 }
 
 void FeatureRows::leave_out(const std::vector<bool>& is_left_out) {

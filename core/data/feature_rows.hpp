@@ -84,6 +84,11 @@ class FeatureRows {
   void reorder(const std::vector<std::size_t>& order);
   /// The rows of `indices`: copies if they are in memory, otherwise references to the file.
   FeatureRows pick(std::span<const std::size_t> indices) const;
+  /// Lets `change` alter each row of floats. Rows in a file are altered whenever they are read, so
+  /// that the file is not written again.
+  using ChangeRow = std::function<void(std::size_t row, std::span<float> values)>;
+  void change(ChangeRow change);
+
   /// Removes rows; in place, unless a copy of this object shares them.
   void leave_out(const std::vector<bool>& is_left_out);
 

@@ -15,69 +15,14 @@
 #include "core/base/text.hpp"
 #include "core/data/dataset.hpp"
 #include "core/data/derived/derived_names.hpp"
+#include "core/data/level_samples.hpp"
 #include "core/data/names.hpp"
 
 namespace signet {
 namespace levels_detail {
 
-// The rule of level_of(). The percentile is a running value, unless the machine runs more rarely.
-constexpr std::size_t kPercentile = 95;
-constexpr float kFarFactor = 10;  // values this much smaller are rests; larger ones raise doubt
+// So many values that are far larger than the running ones raise doubt of a level.
 constexpr std::ptrdiff_t kDoubtfulValuesMin = 10;
-
-// Limits of the time and memory for a long log.
-constexpr std::size_t kSamplesMax = 50'000, kValuesMax = 1'000'000;
-
-float percentile_of_sizes(std::vector<float> values) {
-  for (float& value : values) value = std::abs(value);
-  const auto rank = std::uint64_t{values.size() - 1} * kPercentile / 100;
-  const auto place = values.begin() + static_cast<std::ptrdiff_t>(rank);
-  std::ranges::nth_element(values, place);
-  return *place;
-}
-
-/// At most `most` of the samples. Evenly spaced ones could follow the rhythm of a machine.
-std::vector<std::size_t> thinned(std::vector<std::size_t> samples, std::size_t most) {
-  if (samples.size() <= most) return samples;
-  std::vector<std::size_t> some;
-  for (std::uint64_t part = 0; part < most; ++part) {
-    const std::uint64_t from = samples.size() * part / most;
-    const std::uint64_t to = samples.size() * (part + 1) / most;
-    some.push_back(samples[static_cast<std::size_t>(from + mix(part, 1) % (to - from))]);
-  }
-  return some;
-}
-
-/// At most as many samples as the limits allow.
-std::vector<std::size_t> within_limits(const Dataset& data, std::vector<std::size_t> samples) {
-  return thinned(std::move(samples),
-                 std::clamp(kValuesMax / data.columns_count(), kGroupMin, kSamplesMax));
-}
-
-/// The values of each column; none if the rows cannot be read. A window gives its last row.
-std::vector<std::vector<float>> columns_of(const Dataset& data,
-                                           std::span<const std::size_t> samples) {
-  const Dataset* windows = data.window_rows();
-  const FeatureRows& rows = (windows != nullptr ? *windows : data).rows();
-  std::vector<std::vector<float>> columns(data.columns_count());
-  RowBuffer buffer;
-  for (const std::size_t sample : samples) {
-    const auto row = rows.read(windows != nullptr ? data.last_row(sample) : sample, 1, buffer);
-    if (!row) return std::vector<std::vector<float>>(columns.size());
-    std::visit(
-        [&](const auto& cells) {
-          for (std::size_t c = 0; c < columns.size(); ++c)
-            columns[c].push_back(static_cast<float>(cells[c]));
-        },
-        *row);
-  }
-  return columns;
-}
-
-std::vector<float> without_missing(std::vector<float> values) {
-  std::erase_if(values, [](float value) { return !std::isfinite(value); });
-  return values;
-}
 
 /// The values of a column whose size is below `limit` are those of a machine at rest.
 struct Rests {
@@ -100,7 +45,7 @@ Rests most_in_excess(const std::vector<std::vector<float>>& trained,
     const std::vector<float> usual = without_missing(all[column]),
                              own = without_missing(trained[column]);
     if (usual.empty() || own.empty()) continue;
-    Rests rests{column, percentile_of_sizes(usual) / kFarFactor};
+    Rests rests{column, rest_limit(usual)};
     rests.usual_share = rests.share_of(usual);
     rests.excess = rests.share_of(own) - rests.usual_share;
     if (rests.excess > most.excess) most = rests;
@@ -160,7 +105,7 @@ Status check_normal_samples(const Dataset& data, const DataSpec& spec) {
 InputLevel level_of(std::vector<float> values) {
   using namespace levels_detail;
   if (values.empty()) return {.has_more_values = true};
-  const float high = percentile_of_sizes(values);
+  const float high = running_size(values);
   const auto is_rest = [high](float value) { return std::abs(value) < high / kFarFactor; };
   const auto is_doubtful = [high](float value) { return std::abs(value) > high * kFarFactor; };
   InputLevel found;
@@ -183,7 +128,8 @@ std::vector<InputLevel> levels_in(const Dataset& data, const DataSpec& spec,
   const std::vector<std::string> words_and_times = derived_features(spec);
   const std::vector<std::string>& names = data.notes().columns;
   std::vector<InputLevel> levels;
-  for (std::vector<float>& values : columns_of(data, within_limits(data, std::move(samples)))) {
+  for (std::vector<float>& values :
+       values_of_columns(data, within_limits(data, std::move(samples)))) {
     const std::size_t column = levels.size();
     const bool has_level =
         column >= names.size() || !is_word_or_time(names[column], words_and_times);
@@ -196,9 +142,9 @@ std::vector<std::size_t> with_usual_rests(const Dataset& data, std::vector<std::
                                           std::vector<std::size_t> all) {
   using namespace levels_detail;
   trained = within_limits(data, std::move(trained));
-  const auto columns = columns_of(data, trained);
+  const auto columns = values_of_columns(data, trained);
   const Rests rests =
-      most_in_excess(columns, columns_of(data, within_limits(data, std::move(all))));
+      most_in_excess(columns, values_of_columns(data, within_limits(data, std::move(all))));
   if (rests.excess == 0) return trained;
   std::vector<std::size_t> resting, others;
   for (std::size_t i = 0; i < trained.size(); ++i)

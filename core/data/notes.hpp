@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/data/era_shifts.hpp"
 #include "core/data/summary.hpp"
 #include "core/data/usual_gaps.hpp"
 
@@ -17,7 +18,7 @@ struct RowTraits {
   std::int64_t interval_ms = 0;
   std::map<std::string, std::string> units = {};  ///< of the columns whose cells have one
   std::uint64_t recording_rows_max = 0;           ///< with data.recordings = "whole"; 0: unknown
-  UsualGaps usual_gaps = {};                      ///< for a model of faults or anomalies
+  Silences usual = {};
 
   bool operator==(const RowTraits&) const = default;
 };
@@ -46,6 +47,10 @@ struct DataNotes {
   std::uint32_t left_out_percent = 0;   ///< of its samples, rounded up
   std::vector<InputLevel> levels = {};  ///< of each column; empty: those of the remaining samples
   bool has_unreadable_times = false;    ///< so its windows follow the order of the lines
+  Silences open_silences = {};          ///< the long ones with which the log ends
+  /// Columns with long absences that are not usual in this log; see fleet_absences().
+  std::vector<std::string> often_empty = {};
+  Eras eras = {};  ///< by which the values of older rows have been moved
 
   bool operator==(const DataNotes&) const = default;
 };

@@ -13,7 +13,7 @@ namespace signet {
 namespace {
 
 // features | labels | targets | record | length and digest of the record, kMagic
-constexpr std::uint64_t kMagic = 0x3261746164676973;  // "sigdata2"
+constexpr std::uint64_t kMagic = 0x3361746164676973;  // "sigdata3"
 struct Trailer {
   std::uint64_t record_bytes = 0, record_digest = 0, magic = kMagic;
 };
@@ -60,13 +60,14 @@ void for_each_field(Fields& record, Each& each) {
          marks] = record;
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
-         series, remarks, words, traits, slow_rows, left_out_percent, levels, unreadable_times] =
-      notes;
+         series, remarks, words, traits, slow_rows, left_out_percent, levels, unreadable_times,
+         open, often_empty, eras] = notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
   // Windows, which have an interval, slow rows or unreadable times, are not saved.
-  each(words), each(traits.units), each(traits.usual_gaps);
-  // The whole log is saved, so no samples are left out near alarms.
+  each(words), each(traits.units), each(traits.usual.gaps), each(traits.usual.repeats);
+  each(open.gaps), each(open.repeats), each(often_empty);
+  // The whole log is saved, so no samples are left out near alarms, and no values are moved.
   each(stretch_ms), each(times_ms);
   auto& [is_marked, groups, has_local_times, has_replaced_values] = marks;
   each(is_marked), each(groups), each(has_local_times), each(has_replaced_values);

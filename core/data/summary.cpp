@@ -1,7 +1,9 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 #include <optional>
+#include <set>
 
 #include "core/base/check.hpp"
 #include "core/base/digest.hpp"
@@ -308,6 +310,7 @@ DataSummary Dataset::summarise(std::size_t entries) const {
   summary.slow_rows = notes_->slow_rows;
   summary.has_unreadable_times = notes_->has_unreadable_times;
   summary.left_out_percent = notes_->left_out_percent;
+  summary.often_empty = names_for_summary(notes_->often_empty, 0);
   summary.row_interval_ms = notes_->rows.interval_ms;
   if (targets_.empty()) return summary;
   DataSummary targets;
@@ -359,6 +362,17 @@ Result<DataSummary> pool(std::span<const DataSummary> parts) {
   return pooled;
 }
 
+std::vector<std::string> fleet_absences(std::span<const DataSummary> boards) {
+  std::map<std::string, std::size_t> counts;
+  for (const DataSummary& board : boards)
+    for (const std::string& column : std::set(board.often_empty.begin(), board.often_empty.end()))
+      ++counts[column];
+  std::vector<std::string> columns;
+  for (const auto& [column, count] : counts)
+    if (count >= 2 && 2 * count > boards.size()) columns.push_back(column);
+  return columns;
+}
+
 Normalisation normalisation_from(const DataSummary& pooled) {
   SIGNET_CHECK(pooled.mean.size() == pooled.variance.size(), "a variance for every mean");
   Normalisation result;
@@ -382,7 +396,11 @@ Normalisation own_normalisation(const DataSummary& own, const Normalisation& run
     use_levels(ordered->levels, centred);
     return centred;
   }
-  Normalisation result{.mean = {}, .deviation = {}, .columns = run.columns, .classes = run.classes};
+  Normalisation result{.mean = {},
+                       .deviation = {},
+                       .columns = run.columns,
+                       .classes = run.classes,
+                       .often_empty = run.often_empty};
   add_input_scales(*ordered, result);
   for (std::size_t e = 0; e < own.target_mean.size(); ++e)
     add_scale(own.target_mean[e], own.target_variance[e], result.target_mean,

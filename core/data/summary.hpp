@@ -65,9 +65,10 @@ struct DataSummary {
   std::vector<std::uint8_t> empty_tenths = {};
   /// The board has too few held-out samples, and evaluates only the recall of its classes.
   bool only_recall = false;
-  std::uint64_t slow_rows = 0;         ///< see DataNotes
-  std::uint32_t left_out_percent = 0;  ///< see DataNotes
-  bool has_unreadable_times = false;   ///< see DataNotes
+  std::uint64_t slow_rows = 0;                ///< see DataNotes
+  std::uint32_t left_out_percent = 0;         ///< see DataNotes
+  bool has_unreadable_times = false;          ///< see DataNotes
+  std::vector<std::string> often_empty = {};  ///< see DataNotes
 
   bool operator==(const DataSummary&) const = default;
 };
@@ -101,9 +102,14 @@ struct Normalisation {
   /// see fold_whitening().
   Directions whitening = {};
   float gain = 1;
+  std::vector<std::string> often_empty = {};  ///< see fleet_absences()
 
   bool operator==(const Normalisation&) const = default;
 };
+/// The sorted columns that most boards, and at least two, have found often empty. Such an absence,
+/// as in a season, is no dead sensor.
+std::vector<std::string> fleet_absences(std::span<const DataSummary> boards);
+
 /// Derives a normalisation with finite values. The deviation is the square root of the variance, or
 /// 1 if that is 0, not finite, or out of range for a float. A mean that is not finite becomes 0.
 /// A mostly empty column gets a "mean" below its values, which its empty cells then stand for.

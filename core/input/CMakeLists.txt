@@ -9,10 +9,10 @@ add_library(signet_input STATIC
   derived/statistics.cpp derived/training_windows.cpp
   features/backbone.cpp features/categories.cpp features/column_order.cpp features/forecast.cpp features/labels.cpp
   features/missing.cpp features/model_checks.cpp features/recent.cpp features/row_interval.cpp features/row_order.cpp
-  features/time_split.cpp
+  features/bad_readings.cpp features/dead_column_watch.cpp features/time_split.cpp
   features/known_columns.cpp features/logarithms.cpp features/recordings.cpp features/resample.cpp
   features/periods.cpp features/time_order.cpp
-  periods/log_periods.cpp periods/period.cpp periods/period_files.cpp periods/period_table.cpp
+  periods/kept_rows.cpp periods/log_periods.cpp periods/period.cpp periods/period_files.cpp periods/period_table.cpp
   periods/answer_command.cpp periods/log_times.cpp periods/new_line.cpp periods/period_times.cpp periods/unused_marks.cpp
   resampling/interval_means.cpp resampling/log_pace.cpp
   resampling/log_silences.cpp resampling/sensor_rhythm.cpp
@@ -21,7 +21,7 @@ add_library(signet_input STATIC
   media/aided_pass.cpp media/backbone_file.cpp media/survey_sounds.cpp
   table/columns.cpp table/csv_number.cpp table/csv_reader.cpp table/csv_table.cpp table/date_order.cpp
   table/header.cpp table/numbered_columns.cpp table/other_files.cpp table/piece_index.cpp table/time_joiner.cpp
-  table/interval_rows.cpp table/interval_table.cpp table/json_lines.cpp table/reading_columns.cpp
+  table/interval_rows.cpp table/interval_table.cpp table/json_lines.cpp table/line_splitter.cpp table/reading_columns.cpp
   table/reading_times.cpp table/row_parser.cpp table/time_columns.cpp table/time_tokens.cpp table/written_time.cpp)
 add_library(signet::core_input ALIAS signet_input)
 target_link_libraries(signet_input PUBLIC signet::backbone signet::data signet::sound

@@ -61,7 +61,7 @@ class DatasetBuilder final : public RowSink {
   Status add(InputRow& row) override {
     ++notes_.lines;
     if (row.problem && !reading_.source.is_history) leave_out(row);
-    if (needs_gaps_) note_gaps(row);
+    note_gaps(row);
     row.ends_sample = row.ends_sample && !reading_.source.is_history;
     const bool usable = !row.problem && !row.is_blank && (forecasts_ || reading_.is_answered(row));
     unanswered_ += !row.problem && !row.is_blank && !usable ? 1 : 0;
@@ -103,7 +103,7 @@ class DatasetBuilder final : public RowSink {
     if (unanswered_ > 0) notes_.remarks.push_back(unanswered_text() + ", and give no sample");
     if (training && format_.supports("outliers"))
       if (auto done = treat_outliers(); !done) return done.error();
-    notes_.rows.usual_gaps = gaps_.usual_gaps(notes_.columns);
+    gaps_.describe(derived_features(spec_), notes_);
     auto samples = make_samples(training);
     if (!samples) return samples.error();
     if (forecasts_)
@@ -209,7 +209,7 @@ class DatasetBuilder final : public RowSink {
   void note_gaps(const InputRow& row) {
     const auto* values = std::get_if<std::span<const float>>(&row.features);
     if (values != nullptr && !values->empty() && values->size() == notes_.columns.size() &&
-        !row.problem && !row.is_filled)
+        !row.problem && !row.is_filled && !row.is_future)
       gaps_.add(row.group, *values);
   }
 
@@ -389,8 +389,6 @@ class DatasetBuilder final : public RowSink {
   std::vector<float> values_;
   bool forecasts_ = spec_.series.forecasts() && reading_.options.answers;
   bool has_marks_ = reading_.has_labels() && takes_labels_from_periods(spec_);
-  // Anomaly jobs have no answers, and a board may take its levels from a log without labels.
-  bool needs_gaps_ = is_of_faults(spec_) || (spec_.classes == 0 && spec_.target_columns.empty());
   SampleMarks marks_;                   // of each row
   PackedNumbers times_ms_, last_rows_;  // of each row, and of each window
   std::optional<std::int64_t> time_ms_;

@@ -189,6 +189,14 @@ void arrange(const std::vector<DatedTable>& tables, const std::vector<Log>& logs
 
 }  // namespace log_order_detail
 
+std::vector<RowSpan> spans_of_tables(const DataSpec& spec, const DataFiles& files,
+                                     const std::vector<Source>& sources) {
+  std::vector<RowSpan> spans;
+  for (const DatedTable& table : log_order_detail::read_spans(spec, files, sources))
+    spans.push_back(table.ends.empty() ? RowSpan() : RowSpan{table.first_ms, table.last_ms});
+  return spans;
+}
+
 void order_by_rows(const DataSpec& spec, const DataFiles& files, std::vector<Source>& sources) {
   using namespace log_order_detail;
   if (sources.size() < 2 || !format_named(spec.format).has_columns() ||

@@ -12,6 +12,7 @@
 #include "core/input/bytes/file_names.hpp"
 #include "core/input/formats/format.hpp"
 #include "core/input/log_order.hpp"
+#include "core/input/periods/kept_rows.hpp"
 #include "core/input/periods/log_periods.hpp"
 #include "core/input/survey.hpp"
 
@@ -59,7 +60,7 @@ std::string misfit_of(const Result<FileSurvey>& survey, const std::vector<std::s
 
 RotatedLogs::RotatedLogs(const DataSpec& spec, const DataFiles& files, const std::string& path,
                          const Sources& found)
-    : spec_(spec), files_(files) {
+    : spec_(spec), files_(files), path_(path) {
   const Format& format = format_named(spec.format);
   // Tables with their label in their name are recordings, which are often numbered.
   if (!format.has_columns() || spec.table.label_from != LabelSource::Column) return;
@@ -124,6 +125,14 @@ void RotatedLogs::put_in_order(Sources& sources) const {
           sources.files.push_back(version->second);
     sources.files.push_back(std::move(file));
   }
+  order_by_rows(spec_, files_, sources.files);
+}
+
+void RotatedLogs::add_kept_rows(Sources& sources) {
+  const std::vector<Source> kept = kept_sources(spec_, path_, files_, sources.files);
+  if (kept.empty()) return;
+  for (const Source& file : kept) versions_.insert(file.path);
+  sources.files.insert(sources.files.begin(), kept.begin(), kept.end());
   order_by_rows(spec_, files_, sources.files);
 }
 

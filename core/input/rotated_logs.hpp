@@ -27,6 +27,9 @@ class RotatedLogs {
   /// names.
   void put_in_order(Sources& sources) const;
 
+  /// Adds the kept rows (kept_rows.hpp) that the files lack, as further versions.
+  void add_kept_rows(Sources& sources);
+
   /// Returns reader(sources), a Result. If that fails, it tries again without the versions that do
   /// not fit, and then without any. Each of them gets a remark.
   template <typename Reader>
@@ -47,6 +50,7 @@ class RotatedLogs {
 
   const DataSpec& spec_;
   const DataFiles& files_;
+  std::string path_;
   std::vector<Paths> logs_;         // those with several files, the oldest first
   std::set<std::string> versions_;  // these files without the newest of each log
   bool has_left_out_ = false;
@@ -70,6 +74,7 @@ auto read_part(const DataSpec& spec, const std::string& path, Part part, const D
   RotatedLogs logs(spec, files, path, *sources);
   logs.remove_copies(*sources);
   logs.put_in_order(*sources);
+  logs.add_kept_rows(*sources);
   return logs.read(*std::move(sources), reader);
 }
 

@@ -36,6 +36,12 @@ struct RowLayout {
 /// In the rows that the resampler takes, this value ends the state of a sensor.
 inline constexpr float kUnavailable = std::numeric_limits<float>::infinity();
 
+/// See usual_gaps.hpp.
+struct DeadColumn {
+  std::string name;
+  bool is_frozen = false;  ///< it repeats a value, and is not empty
+};
+
 /// A line of a table, an entry of an array, or a picture. Views are valid during RowSink::add().
 struct InputRow {
   std::uint64_t line = 0;     ///< from 1
@@ -60,9 +66,9 @@ struct InputRow {
   bool is_reading = false;  ///< it is unreadable, and would only have been part of a mean
   bool is_marked = false;   ///< a period has given it its label
   // Only if a model is applied:
-  bool is_blank = false;              ///< no input has a value, so the row ends no sample
-  std::uint64_t digest = 0;           ///< of its group and its inputs, without those from its time
-  std::string_view dead_column = {};  ///< see usual_gaps.hpp; "": none
+  bool is_blank = false;     ///< no input has a value, so the row ends no sample
+  std::uint64_t digest = 0;  ///< of its group and its inputs, without those from its time
+  std::span<const DeadColumn> dead_columns = {};
 
   bool has_features() const {
     return std::visit([](auto values) { return !values.empty(); }, features);

@@ -137,12 +137,12 @@ class SampleBatcher final : public RowSink {
                         row.digest,
                         recent_digest_,
                         row.step_unit_ms};
-      if (!row.dead_column.empty() && !reading_.source.is_history) {
-        place.dead_column = row.dead_column;
+      if (!row.dead_columns.empty() && !reading_.source.is_history) {
+        place.dead_columns.assign(row.dead_columns.begin(), row.dead_columns.end());
         if (auto passed = pass_on_before(start); !passed) return passed;
-        if (sink_.calls_normal(features_, place)) {
+        if (sink_.doubts(features_, place)) {
           features_.clear();
-          return skip(row.line, dead_column_text(place));
+          return skip(row.line, dead_column_text(place, reading_.spec));
         }
       }
       group.has_samples = true;
@@ -295,9 +295,12 @@ struct AllFeatures final : SampleSink {
 
 }  // namespace
 
-std::string dead_column_text(const SamplePlace& place) {
-  return "column " + quoted_text(place.dead_column) +
-         " has no values, and may hide a fault; check its sensor";
+std::string dead_column_text(const SamplePlace& place, const DataSpec& spec) {
+  const DeadColumn& column = place.dead_columns.front();
+  return "column " + quoted_text(column.name) +
+         (column.is_frozen ? " repeats one value" : " has no values") +
+         (has_normal_verdict(spec) ? ", and may hide a fault" : ", and the answer depends on it") +
+         "; check its sensor";
 }
 
 Result<Sources> find_unlabelled(const DataSpec& spec, const std::vector<std::string>& paths,

@@ -9,6 +9,7 @@
 #include "core/base/data_files.hpp"
 #include "core/data/settings/spec.hpp"
 #include "core/input/known_table.hpp"
+#include "core/input/row.hpp"
 #include "core/input/sources.hpp"
 #include "core/input/table/written_time.hpp"
 #include "core/input/trained_inputs.hpp"
@@ -34,11 +35,11 @@ struct SamplePlace {
   std::uint64_t digest = 0, recent_digest = 0;
   std::int64_t step_unit_ms = 1;  ///< see InputRow
   KnownShare known = KnownShare::Complete;
-  std::string dead_column = {};  ///< see InputRow
+  std::vector<DeadColumn> dead_columns = {};
 };
 
 /// Why a sample with a dead column gets no answer.
-std::string dead_column_text(const SamplePlace& place);
+std::string dead_column_text(const SamplePlace& place, const DataSpec& spec);
 
 inline constexpr std::size_t kRecentRows = 8;
 
@@ -64,10 +65,9 @@ class SampleSink {
   }
   /// If not null, rows are checked against this, and those without any input are unusable.
   virtual const TrainedInputs* trained() const { return nullptr; }
-  /// Asked for a sample with a dead column, which is unusable if the model calls it normal: its
-  /// missing value is filled in with a healthy one. A fault that other columns show is still named.
-  /// All earlier samples have been added.
-  virtual bool calls_normal(std::span<const float> /*inputs*/, const SamplePlace& /*place*/) {
+  /// Asked for a sample with a dead column, which is unusable if that may have falsified its
+  /// answer. All earlier samples have been added.
+  virtual bool doubts(std::span<const float> /*inputs*/, const SamplePlace& /*place*/) {
     return false;
   }
   /// If not null, it has values of data.known, which take precedence over those of later rows.

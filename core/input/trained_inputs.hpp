@@ -18,6 +18,8 @@ struct TrainedRange {
   bool of_steps = false;
   /// Values beyond these limits are wild, and are clipped to them.
   float clip_low = -INFINITY, clip_high = INFINITY;
+  /// For the target of a forecast: a single larger step is a bad reading.
+  float jump_max = INFINITY;
 
   bool is_wild(float value) const { return value < clip_low || value > clip_high; }
   float clipped(float value) const { return std::min(std::max(value, clip_low), clip_high); }

@@ -32,6 +32,7 @@ void add_data(const Normalisation& scales, ModelCard& card) {
   if (card.scales_on_boards && !card.levels_on_boards)
     card.normalisation = card.target_normalisation = {};
   card.feature_names = scales.columns;
+  card.often_empty = scales.often_empty;
   card.class_names = card.data.class_names;
   if (!card.data.gathers_classes) return;
   card.class_names = scales.classes;
@@ -54,6 +55,7 @@ Normalisation normalisation_of(const ModelCard& card) {
                        card.target_normalisation.deviation,
                        card.feature_names,
                        card.class_names};
+  scales.often_empty = card.often_empty;
   std::vector<std::string>& classes = scales.classes;
   while (!classes.empty() && classes.back() == unused_class_name(classes.size() - 1))
     classes.pop_back();

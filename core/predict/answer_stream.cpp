@@ -12,6 +12,7 @@ void AnswerStream::use(Predictor& predictor, const AnswerOptions& options) {
   predictor_ = &predictor;
   const ModelCard& card = predictor.card();
   fallback_ = ForecastFallback(card.data.series);
+  trial_ = DeadColumnTrial(card);
   intervals_.use(card, options.coverage);
   alarms_.use(card, options.threshold, options.fixed_threshold);
 }
@@ -49,8 +50,10 @@ Predictions AnswerStream::recall(std::vector<float> features, std::span<const Sa
   return answers;
 }
 
-bool AnswerStream::calls_normal(std::span<const float> inputs, const SamplePlace& place) {
+bool AnswerStream::doubts(std::span<const float> inputs, const SamplePlace& place) {
   const ModelCard& card = predictor_->card();
+  if (!card.has_normal_verdict())
+    return trial_.changes_answer(*predictor_, inputs, place.dead_columns);
   const Predictions& found = predictor_->predict(samples_of({inputs.begin(), inputs.end()}), 0, 1);
   if (card.model.loss == LossKind::Reconstruction)
     return alarms_.add_if_normal(found.errors[0], place);

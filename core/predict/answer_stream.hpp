@@ -9,6 +9,7 @@
 
 #include "core/input/stream.hpp"
 #include "core/predict/alarms/alarms.hpp"
+#include "core/predict/dead_column_trial.hpp"
 #include "core/predict/forecasts/forecast_fallback.hpp"
 #include "core/predict/intervals/intervals.hpp"
 #include "core/predict/predictor.hpp"
@@ -42,9 +43,10 @@ class AnswerStream {
   /// For samples that only later answers need. It saves the time for their intervals.
   Predictions recall(std::vector<float> features, std::span<const SamplePlace> places);
 
-  /// See SampleSink::calls_normal(). If it is true, the sample must not be answered too, because
-  /// the alarms have counted it.
-  bool calls_normal(std::span<const float> inputs, const SamplePlace& place);
+  /// See SampleSink::doubts(). A fault or an anomaly is never in doubt, because it may be what pins
+  /// the sensor. The verdict "normal" always is, because no range of values is known to cover all
+  /// faults. A sample in doubt must not be answered too, because the alarms have counted it.
+  bool doubts(std::span<const float> inputs, const SamplePlace& place);
 
   Intervals& intervals() { return intervals_; }
   const Alarms& alarms() const { return alarms_; }
@@ -56,6 +58,7 @@ class AnswerStream {
 
   Predictor* predictor_ = nullptr;
   ForecastFallback fallback_{SeriesSpec()};
+  DeadColumnTrial trial_;
   Intervals intervals_;
   Alarms alarms_;
 };
@@ -92,8 +95,8 @@ class AnswerReader : public SampleSink {
     return {};
   }
   const TrainedInputs* trained() const override { return trained_ ? &*trained_ : nullptr; }
-  bool calls_normal(std::span<const float> inputs, const SamplePlace& place) override {
-    return !fills_dead_columns_ && stream_.calls_normal(inputs, place);
+  bool doubts(std::span<const float> inputs, const SamplePlace& place) override {
+    return !fills_dead_columns_ && stream_.doubts(inputs, place);
   }
   bool wants_times() const override { return wants_times_; }
 

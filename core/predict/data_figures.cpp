@@ -91,6 +91,7 @@ void add_data_figures(ModelCard& card, std::span<const float> parameters, const 
   SIGNET_CHECK(data.features_count() == card.inputs_count(), "the features of the model");
   if (data.size() == 0) return;
   card.rows = data.notes().rows;
+  card.eras = data.notes().eras;
   card.ignores_gaps = false;
   // Other models may have learned negative values from other boards.
   if (card.data.table.resamples() && card.data.series.forecasts() && data.targets_count() > 0 &&

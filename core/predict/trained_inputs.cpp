@@ -62,17 +62,29 @@ class RangeFinder {
         !has_no_level(card_.data, column))
       return last;
     const TrainedRange steps = range_of("-1");
+    const float jump_max = 2 * largest_step(column);
     if (std::isfinite(steps.clip_low))
-      return {steps.clip_low, steps.clip_high, true, steps.clip_low, steps.clip_high};
+      return {steps.clip_low, steps.clip_high, true, steps.clip_low, steps.clip_high, jump_max};
     // Single steps are more erratic than values, and a wrong unit is a large factor.
     const float reach = 2 * std::max(-steps.low, steps.high);
-    return {-reach, reach, true};
+    return {.low = -reach, .high = reach, .of_steps = true, .jump_max = jump_max};
   }
 
  private:
   static TrainedRange joined(const TrainedRange& a, const TrainedRange& b) {
     return {std::min(a.low, b.low), std::max(a.high, b.high), false,
             std::min(a.clip_low, b.clip_low), std::max(a.clip_high, b.clip_high)};
+  }
+
+  /// The largest trained change of a target from one row to the next; infinite if it is unknown.
+  float largest_step(const std::string& column) const {
+    const auto found = places_.find(derived_name(column, "-1"));
+    if (found == places_.end() || std::ranges::count(card_.data.target_columns, column) == 0)
+      return INFINITY;
+    const TrainedRange steps =
+        has_range(card_.seen, found->second) ? of_file(found->second) : of_fleet(found->second);
+    const float largest = std::max(-steps.low, steps.high);
+    return largest > 0 ? largest : INFINITY;
   }
 
   std::string column_of(std::size_t input) const {
@@ -130,6 +142,7 @@ std::optional<TrainedInputs> trained_inputs(const ModelCard& card) {
   const trained_inputs_detail::RangeFinder finder(card);
   if (!data_key("missing").is_for(card.data.format)) return std::nullopt;
   TrainedInputs inputs{.rows = card.rows, .watches_gaps = card.watches_gaps()};
+  excuse_gaps(card.often_empty, inputs.rows.usual);
   const SeriesSpec& series = card.data.series;
   // The score of running inputs tells how unusual they are.
   if (series.derive == Derive::Running) return inputs;

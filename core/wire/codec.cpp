@@ -59,7 +59,7 @@ flatbuffers::Offset<fb::Sizes> table_of(Builder& b, const DataSizes& sizes) {
   const auto shape = b.CreateVector(extents);
   const auto classes = texts_if_any(b, sizes.classes);
   return fb::CreateSizes(b, shape, classes, sizes.labels, b.CreateVector(columns),
-                         sizes.has_unused_marks);
+                         sizes.has_unused_marks, sizes.marks_digest);
 }
 
 Bytes header_of(const Hello& m) {
@@ -79,6 +79,7 @@ Bytes header_of(const Hello& m) {
   const auto direction_units = vector_if_any(b, m.data.directions.units);
   const auto empty_tenths = vector_if_any(b, m.data.empty_tenths);
   const auto job_digests = vector_if_any(b, m.job_digests);
+  const auto often_empty = texts_if_any(b, m.data.often_empty);
   const auto body = fb::CreateHello(
       b, m.protocol_min, m.protocol_max, name, software, m.run.value, m.next_round.value, m.digest,
       m.ready, m.data.samples, mean, variance, target_mean, target_variance, columns, classes,
@@ -86,7 +87,7 @@ Bytes header_of(const Hello& m) {
       m.job_version, sizes, m.data.row_interval_ms, m.takes_models, directions, direction_units,
       empty_tenths, m.data.only_recall, m.data.slow_rows,
       static_cast<std::uint8_t>(m.data.left_out_percent), m.far, job_digests, m.has_offers,
-      m.data.has_unreadable_times);
+      m.data.has_unreadable_times, often_empty);
   return wrap<fb::Join>(b, fb::JoinBody::Hello, body.Union(), fb::JoinIdentifier());
 }
 
@@ -108,12 +109,13 @@ Bytes header_of(const Welcome& m) {
   const auto units = vector_if_any(b, m.terms.units);
   const auto directions = vector_if_any(b, m.normalisation.whitening.entries);
   const auto direction_units = vector_if_any(b, m.normalisation.whitening.units);
+  const auto often_empty = texts_if_any(b, m.normalisation.often_empty);
   const auto body = fb::CreateWelcome(
       b, m.protocol, m.agent.value, m.run.value, job, m.begun, m.round.value, mean, deviation, name,
       target_mean, target_deviation, columns, classes, m.digest, m.holdout, tensors, m.omit_moments,
       m.terms.compare, m.terms.carry, m.terms.weight_decay, m.terms.samples_full, units, m.adapt,
       m.serving, directions, direction_units, m.normalisation.gain, m.terms.secant, m.terms.step,
-      m.terms.reset.value, m.terms.by_tensor, m.job_digest, m.job_version);
+      m.terms.reset.value, m.terms.by_tensor, m.job_digest, m.job_version, often_empty);
   return wrap<fb::Join>(b, fb::JoinBody::Welcome, body.Union(), fb::JoinIdentifier());
 }
 
@@ -292,6 +294,7 @@ Result<DataSizes> sizes_of(const fb::Sizes& t) {
   if (!classes) return classes.error();
   DataSizes sizes{{shape.begin(), shape.end()}, *std::move(classes), t.labels()};
   sizes.has_unused_marks = t.has_unused_marks();
+  sizes.marks_digest = t.marks_digest();
   if (t.columns() == nullptr) return sizes;
   // Many columns may refer to one list, so that the limit applies to all of them together.
   std::size_t bytes = 0;
@@ -343,6 +346,9 @@ Result<Message> read(const fb::Hello& t) {
   m.data.row_interval_ms = std::max<std::int64_t>(0, t.row_interval_ms());
   m.data.columns = *std::move(columns);
   m.data.classes = *std::move(classes);
+  auto often_empty = texts_of(t.often_empty());
+  if (!often_empty) return often_empty.error();
+  m.data.often_empty = *std::move(often_empty);
   m.data.magnitude = numbers_of(t.magnitude());
   m.data.target_magnitude = numbers_of(t.target_magnitude());
   m.data.empty_tenths = numbers_of(t.empty_tenths());
@@ -402,6 +408,9 @@ Result<Message> read(const fb::Welcome& t) {
   if (!columns || !classes) return (columns ? classes : columns).error();
   m.normalisation.columns = *std::move(columns);
   m.normalisation.classes = *std::move(classes);
+  auto often_empty = texts_of(t.often_empty());
+  if (!often_empty) return often_empty.error();
+  m.normalisation.often_empty = *std::move(often_empty);
   if (m.normalisation.mean.size() != m.normalisation.deviation.size() ||
       m.normalisation.target_mean.size() != m.normalisation.target_deviation.size())
     return malformed(

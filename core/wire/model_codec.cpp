@@ -71,13 +71,20 @@ flatbuffers::Offset<fb::AlarmReport> stored(Builder& b, const std::optional<Alar
   flatbuffers::Optional<std::uint16_t> unanswered;
   if (const auto share = report->unanswered_in_1000)
     unanswered = static_cast<std::uint16_t>(*share);
-  return fb::CreateAlarmReport(b, static_cast<std::uint8_t>(report->left_out_percent), unanswered);
+  const auto left_out = static_cast<std::uint8_t>(report->left_out_percent);
+  const std::optional<Drift>& drift = report->drift;
+  if (!drift) return fb::CreateAlarmReport(b, left_out, unanswered);
+  return fb::CreateAlarmReport(b, left_out, unanswered, b.CreateString(drift->column),
+                               drift->from.utc_ms(), drift->to.utc_ms(),
+                               drift->from.offset_min.has_value());
 }
 
 flatbuffers::Offset<fb::BoardModel> stored(Builder& b, const BoardModel& m) {
   const auto alarms = stored(b, m.alarms);
   const auto job = b.CreateString(m.job), reason = b.CreateString(m.reason);
   const auto run_name = b.CreateString(m.run_name);
+  const auto dead_columns =
+      m.newest_rows.dead_columns.empty() ? 0 : b.CreateVectorOfStrings(m.newest_rows.dead_columns);
   fb::BoardModelBuilder t(b);
   t.add_job(job);
   t.add_offer(m.offer);
@@ -103,6 +110,8 @@ flatbuffers::Offset<fb::BoardModel> stored(Builder& b, const BoardModel& m) {
   t.add_uncompared(m.uncompared);
   t.add_watch(static_cast<std::uint8_t>(m.watch));
   t.add_log(m.log);
+  t.add_dead_columns(dead_columns);
+  t.add_mispredicts(m.newest_rows.are_mispredicted);
   return t.Finish();
 }
 
@@ -138,7 +147,20 @@ std::optional<AlarmReport> alarms_of(const fb::AlarmReport* t) {
   AlarmReport report{std::min<std::uint32_t>(t->left_out_percent(), 100)};
   if (const auto share = t->unanswered_in_1000())
     report.unanswered_in_1000 = std::min<std::uint32_t>(*share, 1000);
+  const auto offset = t->drift_is_utc() ? std::optional<std::int16_t>(0) : std::nullopt;
+  const Drift drift{
+      line_of(t->drift_column()), {t->drift_from_ms(), offset}, {t->drift_to_ms(), offset}};
+  if (!drift.column.empty() && drift.from.is_valid() && drift.to.is_valid()) report.drift = drift;
   return report;
+}
+
+NewestRows newest_rows_of(const fb::BoardModel& t) {
+  NewestRows rows{.are_mispredicted = t.mispredicts()};
+  if (const auto* columns = t.dead_columns())
+    for (const flatbuffers::String* column : *columns)
+      if (rows.dead_columns.size() < NewestRows::kNamedMax)
+        rows.dead_columns.push_back(line_of(column));
+  return rows;
 }
 
 OfferCheck check_of(std::uint8_t number) {
@@ -175,7 +197,8 @@ BoardModel model_of(const fb::BoardModel& t) {
           .check = check_of(t.check()),
           .uncompared = t.uncompared(),
           .watch = alarm_codec::watch_of(t.watch()),
-          .log = t.log()};
+          .log = t.log(),
+          .newest_rows = newest_rows_of(t)};
 }
 
 Result<ModelMessage> read(const fb::ModelOffers& t) {

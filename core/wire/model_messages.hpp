@@ -14,6 +14,7 @@
 
 #include "core/base/board_budget.hpp"
 #include "core/base/bytes.hpp"
+#include "core/base/drift.hpp"
 #include "core/base/ids.hpp"
 #include "core/base/model_score.hpp"
 #include "core/base/result.hpp"
@@ -107,6 +108,7 @@ struct AlarmReport {
   /// Of 1,000 rows of the log's last week, those in unanswered alarms of any length, rounded up.
   /// None if that week has fewer than kGroupMin later rows, as with a job's first model.
   std::optional<std::uint32_t> unanswered_in_1000 = {};
+  std::optional<Drift> drift = {};
 
   bool operator==(const AlarmReport&) const = default;
 };
@@ -118,6 +120,16 @@ enum class OfferCheck : std::uint8_t {
   NotCompared = 1,  ///< only of an external model
   DataNotFinite = 2,  ///< neither model has a finite loss on the held-out samples
   WorseNight = 3,  ///< its error is far above that of the night on which the model in use was taken
+};
+
+/// What the end of a board's log shows about a model without a watcher, as of the last offer.
+struct NewestRows {
+  static constexpr std::size_t kNamedMax = 3;
+
+  std::vector<std::string> dead_columns = {};  ///< at most kNamedMax; see usual_gaps.hpp
+  bool are_mispredicted = false;               ///< the error there is far above the usual one
+
+  bool operator==(const NewestRows&) const = default;
 };
 
 /// The model of one job on a board.
@@ -150,6 +162,7 @@ struct BoardModel {
   AlarmWatch watch = AlarmWatch::None;
   /// With a `watch`: jobs that share a log have the same number. 0 if the board has only one log.
   std::uint8_t log = 0;
+  NewestRows newest_rows = {};
 
   bool operator==(const BoardModel&) const = default;
 };

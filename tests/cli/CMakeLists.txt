@@ -15,7 +15,7 @@ if(NOT CMAKE_CROSSCOMPILING)
   signet_add_cli_tests("" commands_page plot simulate)
   signet_add_cli_tests(REAL_TIME encodings made_up_rows shells)
   signet_add_cli_tests(SLOW columns faults init init_exports init_logs init_pages init_property metered outside_files readings stability
-    time_axis verdict)
+    lying_sensors time_axis verdict)
   signet_add_cli_tests("SLOW;REAL_TIME" adapt answers checks curve dead_sensors defaults events forecast wild_values)
   signet_add_script("cli: the installed programs train a fleet" install_test.py ${PROJECT_BINARY_DIR} ${CMAKE_COMMAND}
     SLOW REAL_TIME NEEDS signet_installed signet_library)

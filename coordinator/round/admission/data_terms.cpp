@@ -114,6 +114,7 @@ Normalisation normalisation_for_run(const DataSummary& pooled, const Job& job,
   // The rate and the weight decay of an adaptation are made for targets with a deviation of 1.
   if (job.training.adapt && !pooled.mean.empty()) run = own_normalisation(pooled, run);
   if (job.data.gathers_classes) add_classes(job.data.class_names, run.classes);
+  run.often_empty = fleet_absences(parts);
   if (job.normalise != Normalise::Whiten) return run;
   if (has_common_scale(job)) use_common_deviation(pooled, run);
   if (job.start.empty()) add_whitening(parts, has_common_scale(job), run);

@@ -30,6 +30,8 @@ struct DataSizes {
   std::map<std::string, std::vector<std::string>> words = {};
   /// The log has no fault, but a period without rows, or a table of periods that is not read.
   bool has_unused_marks = false;
+  /// Changes with the marked periods and with the eras of the log; 0 without marks.
+  std::uint64_t marks_digest = 0;
 
   bool operator==(const DataSizes&) const = default;
 };

@@ -208,4 +208,9 @@ std::vector<std::string> named_features(const DataSpec& spec);
 /// The codes for missing values that are numbers.
 std::vector<float> missing_numbers(const DataSpec& spec);
 
+/// True for a job for faults or for anomalies.
+inline bool has_normal_verdict(const DataSpec& spec) {
+  return is_of_faults(spec) || (spec.classes == 0 && spec.target_columns.empty());
+}
+
 }  // namespace signet

@@ -13,6 +13,7 @@
 #include "core/base/random.hpp"
 #include "core/base/text.hpp"
 #include "core/data/array.hpp"
+#include "core/input/features/dead_column_watch.hpp"
 #include "core/input/features/step.hpp"
 
 namespace signet {
@@ -42,7 +43,7 @@ class ModelCheckStep final : public RowFilter {
     const bool is_new = !reading().is_old(row.line);
     empty_ += is_empty && is_new ? 1 : 0;
     if (!is_empty) check(row, is_new);
-    if (reading().options.trained->watches_gaps) find_dead_column(row, is_new);
+    dead_columns_.check(row, measured_, is_new);
     if (spec().series.derive == Derive::Statistics) clip_wild_cells(row);
     return RowFilter::add(row);
   }
@@ -52,7 +53,7 @@ class ModelCheckStep final : public RowFilter {
     Status passed = RowFilter::idle();
     for (Column& column : columns_) {
       if (column.is_silent && !std::exchange(column.told_silent, true) &&
-          dead_after("", column) == kEndlessGap)
+          dead_columns_.is_excused(column.feature))
         reading().warn("column " + quoted_text(column.name) + " has had no value for " +
                        counted(column.missing_run, "row") +
                        ", so predictions are unreliable; check the sensor and the column name");
@@ -107,11 +108,6 @@ class ModelCheckStep final : public RowFilter {
     std::string warning() const { return range.warning(name, outside, example); }
   };
 
-  struct Silence {
-    std::uint64_t rows = 0, dead_after = kDeadAfterRowsMin;
-    bool is_told = false;
-  };
-
   /// A category has one entry, and the features of times have none.
   void choose_columns(const RowLayout& layout) {
     width_ = element_count(layout.shape).value_or(0);
@@ -125,35 +121,7 @@ class ModelCheckStep final : public RowFilter {
       if (!computed.contains(name)) columns_.push_back({name, name, i, true});
       if (categories.contains(name)) columns_.push_back({categories[name], name, i, false});
     }
-  }
-
-  std::uint64_t dead_after(std::string_view group, const Column& column) const {
-    const TrainedInputs& trained = *reading().options.trained;
-    if (!trained.watches_gaps) return kEndlessGap;
-    return dead_after_rows(usual_gap(trained.rows.usual_gaps, group, column.feature));
-  }
-
-  /// The sensor of one device may die while those of the others report, so each group counts alone.
-  void find_dead_column(InputRow& row, bool is_new) {
-    std::vector<Silence>& silences = silences_[std::string(row.group)];
-    silences.resize(columns_.size());
-    for (std::size_t i = 0; i < columns_.size(); ++i) {
-      Silence& silence = silences[i];
-      silence.rows = std::isnan(measured_[i]) ? silence.rows + 1 : 0;
-      silence.is_told = silence.is_told && (silence.rows > 0 || !reading().options.is_followed);
-      // A service may get a model with other gaps at any row.
-      if (silence.rows == kDeadAfterRowsMin || silence.rows >= silence.dead_after)
-        silence.dead_after = dead_after(row.group, columns_[i]);
-      if (silence.rows < silence.dead_after || !is_new || row.is_blank) continue;
-      if (row.dead_column.empty()) row.dead_column = columns_[i].name;
-      if (!std::exchange(silence.is_told, true) && !reading().source.is_history)
-        reading().warn("column " + quoted_text(columns_[i].name) +
-                       (row.group.empty() ? "" : " of " + quoted_text(row.group)) +
-                       " has had no value for " + counted(silence.dead_after, "row") +
-                       " or more, so no row is called " +
-                       (spec().normal_class.empty() ? "normal" : spec().normal_class) +
-                       " until it has one again; check the sensor and the column name");
-    }
+    for (const Column& column : columns_) dead_columns_.add_column({column.name, column.feature});
   }
 
   void check(const InputRow& row, bool is_new) {
@@ -199,9 +167,9 @@ class ModelCheckStep final : public RowFilter {
   std::size_t width_ = 0;
   std::vector<Column> columns_;
   std::vector<float> clipped_;
-  std::vector<float> measured_;                           // the row's value of each
-  std::map<std::string, NumberedRow> previous_;           // those of each group's last row
-  std::map<std::string, std::vector<Silence>> silences_;  // of each group and column
+  std::vector<float> measured_;                  // the row's value of each
+  std::map<std::string, NumberedRow> previous_;  // those of each group's last row
+  DeadColumnWatch dead_columns_{reading()};
   std::uint64_t rows_ = 0, empty_ = 0;
 };
 

@@ -10,7 +10,7 @@ namespace signet {
 
 using MakeStep = std::unique_ptr<RowSink>(Reading& reading, RowSink& next);
 MakeStep make_backbone, make_row_interval, make_model_checks, make_resample, make_known_columns,
-    make_periods, make_time_order, make_early_end, make_late_samples;
+    make_periods, make_time_order, make_early_end, make_late_samples, make_bad_readings;
 MakeStep make_recent, make_labels, make_missing, make_time_features, make_column_order,
     make_row_order, make_windows, make_categories, make_forecast, make_recordings, make_logarithms;
 
@@ -34,6 +34,7 @@ std::span<const FeatureStep> feature_steps() {
       {"recordings", make_recordings},
       {"forecast", make_forecast},
       {"model_checks", make_model_checks},
+      {"bad_readings", make_bad_readings},
       {"logarithms", make_logarithms},
       {"late_samples", make_late_samples},
   };

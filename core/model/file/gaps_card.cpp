@@ -8,7 +8,8 @@
 namespace signet {
 namespace gaps_card_detail {
 
-constexpr const char* kKey = "usual_gaps";
+constexpr const char *kKey = "usual_gaps", *kRepeatsKey = "usual_repeats",
+                     *kOftenEmptyKey = "often_empty";
 
 /// Files up to 0.11 show only which inputs never had a value.
 std::vector<std::string> columns_without_values(const ModelCard& card) {
@@ -34,37 +35,55 @@ void convert_earlier_file(CardReader& reader, ModelCard& card) {
   if (gaps.empty() && card.seen.low.empty()) return;
   if (!card.seen.low.empty())
     for (const std::string& column : columns_without_values(card)) gaps[column] = kEndlessGap;
-  card.rows.usual_gaps[group_key("")] = std::move(gaps);
+  card.rows.usual.gaps[group_key("")] = std::move(gaps);
 }
 
-}  // namespace gaps_card_detail
-
-void add_usual_gaps(Metadata& metadata, const ModelCard& card) {
-  if (!card.watches_gaps()) return;
+std::string text_of(const UsualGaps& all) {
   Json groups = Json::object();
-  for (const auto& [group, gaps] : card.rows.usual_gaps) {
+  for (const auto& [group, gaps] : all) {
     Json columns = Json::object();
     for (const auto& [column, rows] : gaps)
       columns[column] = rows == kEndlessGap ? Json(nullptr) : Json(rows);
     groups[std::to_string(group)] = std::move(columns);
   }
-  metadata.emplace_back(gaps_card_detail::kKey, print_json(groups));
+  return print_json(groups);
+}
+
+void read_lengths(CardReader& reader, const char* key, UsualGaps& all) {
+  const Json groups = reader.json(key);
+  if (!groups.is_object()) return reader.malformed(key, "is not a JSON object");
+  for (const auto& [hash, columns] : groups.items()) {
+    const auto group = from_text<std::uint64_t>(hash);
+    if (!group || !columns.is_object())
+      return reader.malformed(key, "must map the hash of each group to a JSON object");
+    ColumnGaps& gaps = all[*group];
+    for (const auto& [column, rows] : columns.items())
+      gaps[column] =
+          rows.is_null() && key == kKey ? kEndlessGap : reader.size(key, rows, 0, kGapRowsMax);
+  }
+}
+
+}  // namespace gaps_card_detail
+
+void add_usual_gaps(Metadata& metadata, const ModelCard& card) {
+  using namespace gaps_card_detail;
+  if (!card.often_empty.empty())
+    metadata.emplace_back(kOftenEmptyKey, print_json(Json(card.often_empty)));
+  if (!card.watches_gaps()) return;
+  metadata.emplace_back(kKey, text_of(card.rows.usual.gaps));
+  if (!card.rows.usual.repeats.empty())
+    metadata.emplace_back(kRepeatsKey, text_of(card.rows.usual.repeats));
 }
 
 void read_usual_gaps(CardReader& reader, ModelCard& card) {
   using namespace gaps_card_detail;
-  if (!card.watches_gaps()) return;
-  if (reader.find(kKey) == nullptr) return convert_earlier_file(reader, card);
-  const Json groups = reader.json(kKey);
-  if (!groups.is_object()) return reader.malformed(kKey, "is not a JSON object");
-  for (const auto& [key, columns] : groups.items()) {
-    const auto group = from_text<std::uint64_t>(key);
-    if (!group || !columns.is_object())
-      return reader.malformed(kKey, "must map the hash of each group to a JSON object");
-    ColumnGaps& gaps = card.rows.usual_gaps[*group];
-    for (const auto& [column, rows] : columns.items())
-      gaps[column] = rows.is_null() ? kEndlessGap : reader.size(kKey, rows, 0, kGapRowsMax);
-  }
+  card.often_empty = reader.names(kOftenEmptyKey);
+  if (reader.find(kKey) != nullptr)
+    read_lengths(reader, kKey, card.rows.usual.gaps);
+  else if (card.watches_gaps())
+    convert_earlier_file(reader, card);
+  if (reader.find(kRepeatsKey) != nullptr)
+    read_lengths(reader, kRepeatsKey, card.rows.usual.repeats);
 }
 
 }  // namespace signet

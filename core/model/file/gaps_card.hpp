@@ -5,7 +5,7 @@
 
 namespace signet {
 
-/// Adds the key `usual_gaps` if the model watches for dead columns.
+/// Adds the keys that say when a column is dead.
 void add_usual_gaps(Metadata& metadata, const ModelCard& card);
 
 /// Reads that key, or gives an earlier file the gaps with which it answers as it always did. The

@@ -16,6 +16,7 @@
 #include "core/data/settings/steps.hpp"
 #include "core/model/file/card_reader.hpp"
 #include "core/model/file/data_card.hpp"
+#include "core/model/file/eras_card.hpp"
 #include "core/model/file/gaps_card.hpp"
 #include "core/model/file/past_errors_text.hpp"
 #include "core/model/layers/layer_type.hpp"
@@ -370,7 +371,7 @@ std::size_t ModelCard::errors_count() const {
 
 bool ModelCard::watches_gaps() const {
   return !ignores_gaps && data.format == "csv" &&
-         (is_of_faults(data) || model.loss == LossKind::Reconstruction);
+         (has_normal_verdict() || !rows.usual.gaps.empty());
 }
 
 std::size_t ModelCard::inputs_count() const {
@@ -432,6 +433,7 @@ Metadata to_metadata(const ModelCard& card) {
     metadata.emplace_back("longest_recording", std::to_string(card.rows.recording_rows_max));
   if (!card.rows.units.empty()) metadata.emplace_back("units", print_json(Json(card.rows.units)));
   add_usual_gaps(metadata, card);
+  add_eras(metadata, card);
   add_names(metadata, "classes", card.class_names);
   add_data_settings(metadata, card.data);
   add_numbers(metadata, "target_mean", card.target_normalisation.mean);
@@ -482,6 +484,7 @@ Result<ModelCard> card_from_metadata(const Metadata& metadata, const ModelCard* 
   if (!reader.error()) read_numbers(reader, card);
   if (!reader.error()) check_card(reader, card);
   if (!reader.error()) read_usual_gaps(reader, card);
+  if (!reader.error()) read_eras(reader, card);
   if (!reader.error()) read_baseline(reader, card);
   if (!reader.error()) read_held_out_errors(reader, card);
   if (reader.error()) return *reader.error();

@@ -69,6 +69,8 @@ struct ModelCard {
   InputRange seen;  ///< of the inputs
   RowTraits rows = {};
   bool ignores_gaps = false;  ///< the file is from before its kind of model had dead columns
+  std::vector<std::string> often_empty = {};  ///< see Normalisation
+  Eras eras = {};                             ///< of the board's log, in a model with its levels
   /// For a reconstruction, in descending order of the shares; empty: unknown.
   std::vector<ErrorQuantile> normal_errors;
   /// Only in a board's own model with running inputs. Its scores replace the errors.
@@ -105,7 +107,12 @@ struct ModelCard {
 
   bool has_running_inputs() const { return data.series.derive == Derive::Running; }
   bool forecasts_changes() const { return data.series.derive == Derive::Changes; }
-  /// True if it has a verdict "normal", which a dead column (usual_gaps.hpp) would falsify.
+  /// True for a model of faults or of anomalies.
+  bool has_normal_verdict() const {
+    return is_of_faults(data) || model.loss == LossKind::Reconstruction;
+  }
+  /// True if its columns can be dead; see usual_gaps.hpp. Without a verdict "normal", that needs
+  /// the usual gaps of a log.
   bool watches_gaps() const;
   /// The number of errors in an ErrorRow.
   std::size_t errors_count() const;

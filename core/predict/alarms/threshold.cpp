@@ -29,7 +29,7 @@ Status learn_normal(const std::string& path, const PredictIo& io, Predictor& pre
   TrainedModel model = std::move(predictor).release();
   admit_training_figures(model.card);
   model.card.normal_errors = quantiles_of(std::move(errors));
-  model.card.rows.usual_gaps = data->notes().rows.usual_gaps;
+  model.card.rows.usual = data->notes().rows.usual;
   predictor = Predictor(with_baseline(std::move(model), *data));
   return {};
 }

@@ -90,7 +90,7 @@ bool AlarmTally::add(const Predictions& answers, std::size_t sample, const Sampl
       ++(is_fault ? counts_.faulty_above : counts_.normal_above);
   }
   // See SampleSink::calls_normal().
-  if (rule_ == AlarmFinder::Rule::Calm && !flagged && !place.dead_column.empty()) return false;
+  if (rule_ == AlarmFinder::Rule::Calm && !flagged && !place.dead_columns.empty()) return false;
   counts_.answered_samples += is_counted ? 1 : 0;
   std::ignore = finder_.add(answers, sample, dated);  // It only fails for the lack of a date.
   ++samples_;

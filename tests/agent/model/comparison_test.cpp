@@ -153,7 +153,7 @@ TEST_CASE("with periods, models are compared on up to 20,000 normal samples",
   CHECK(samples.back() > count - 20);
 }
 
-TEST_CASE("a board keeps its model after a much worse night, unless the new one has learned it",
+TEST_CASE("a board keeps its model after a much worse night, even if the new one is better",
           "[agent][decision]") {
   const auto decision = [](double error, double old_error) {
     return decide({.has_rival = true,
@@ -164,8 +164,21 @@ TEST_CASE("a board keeps its model after a much worse night, unless the new one 
   CHECK(decision(3.9, 3.9) == Decision::Take);
   CHECK(decision(4.1, 4.1) == Decision::DeclineWorseNight);
   CHECK(decision(9.1, 10) == Decision::DeclineWorseNight);
-  CHECK(decision(8.9, 10) == Decision::Take);
+  CHECK(decision(4.1, 10) == Decision::DeclineWorseNight);
   CHECK(decision(16, 10) == Decision::DeclineWorse);
+}
+
+TEST_CASE("a hold lasts until the old model is right again", "[agent][decision]") {
+  const auto decision = [](double old_error, bool is_holding) {
+    return decide({.has_rival = true,
+                   .compared = {100, 1, old_error},
+                   .good_night = 1,
+                   .tonight = 1,
+                   .is_holding = is_holding});
+  };
+  CHECK(decision(10, false) == Decision::Take);
+  CHECK(decision(10, true) == Decision::DeclineWorseNight);
+  CHECK(decision(3.9, true) == Decision::Take);
 }
 
 TEST_CASE("a bad model on good rows is no worse night", "[agent][decision]") {

@@ -126,8 +126,8 @@ TEST_CASE("spoiled held-out samples do not make two bad results a good night", "
   const Choice held = board.night({2.5F});
   CHECK((held.outcome == kDeclined && held.check == OfferCheck::WorseNight && held.is_compared));
   CHECK(held.reason ==
-        "the night is much worse than that of the old model, which then had 2, and the new model "
-        "is not clearly better, with a loss of 12.5 against the old model's 12 on 1000 held-out "
+        "the night is much worse than that of the old model, which then had 2; the new model "
+        "has a loss of 12.5 against the old model's 12 on 1000 held-out "
         "samples");
   CHECK(board.offer({2.5F}, true).outcome == kTaken);
   CHECK(board.night({3}).outcome == kTaken);

@@ -125,7 +125,7 @@ TEST_CASE("a sensor that a board never had is not dead, but one that it has lost
   const TrainedModel without = trained_on(empty);
   const auto after = [&](const TrainedModel& earlier) {
     TrainedModel next = trained_on(empty);
-    remember_dead_columns(earlier.card.rows.usual_gaps, next.card.rows.usual_gaps);
+    inherit_silences(earlier.card.rows.usual, {}, next.card.rows.usual);
     return next;
   };
   CHECK(answered_rows(without) == 200);

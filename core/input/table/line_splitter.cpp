@@ -1,4 +1,4 @@
-#include "agent/follow/line_splitter.hpp"
+#include "core/input/table/line_splitter.hpp"
 
 #include <algorithm>
 #include <utility>
