@@ -21,20 +21,15 @@ namespace {
 
 constexpr const char *kUsualErrorKey = "board_usual_error", *kNewestKey = "board_newest_samples";
 
-/// The input of a word has its column's name before a "=".
+/// The inputs that are derived from words and times never die.
 std::vector<std::string> dead_at_end(const ModelCard& card, const Dataset& data) {
   const auto trained = trained_inputs(card);
   if (!trained || !trained->watches_gaps) return {};
   const std::vector<std::string> derived = derived_features(card.data);
-  std::vector<std::string> names;
-  for (std::string& name : dead_columns(trained->rows.usual, data.notes().open_silences)) {
-    if (std::ranges::count(derived, name) > 0) {
-      if (!name.contains('=')) continue;
-      name.erase(name.find('='));
-    }
-    if (names.size() < NewestRows::kNamedMax && std::ranges::count(names, name) == 0)
-      names.push_back(name);
-  }
+  std::vector<std::string> names = dead_columns(trained->rows.usual, data.notes().open_silences);
+  std::erase_if(names,
+                [&](const std::string& name) { return std::ranges::count(derived, name) > 0; });
+  names.resize(std::min(names.size(), NewestRows::kNamedMax));
   return names;
 }
 

@@ -156,9 +156,8 @@ Status deploy(const RunFolders& folders, const DeployRun& order, ModelServer& mo
       return Error{ErrorKind::Missing, "there is no board " + quoted_text(board) +
                                            "; `signet models` lists the boards"};
   if (const auto job = parse_stored_job(run->result.settings, "job");
-      order.new_normal && job && job->data.series.derive != Derive::Running)
-    return Error{ErrorKind::Mismatch,
-                 "--new-normal is for jobs that find anomalies in tables; use --force"};
+      order.new_normal && job && (job->data.format != "csv" || external_parameters(job->model) > 0))
+    return Error{ErrorKind::Mismatch, "--new-normal is for jobs that read tables; use --force"};
   auto model = offer_of(*run, folders.offered_file(order.number));
   const auto attendance =
       model ? attendance_in(*run, order.number, folders, models) : model.error();

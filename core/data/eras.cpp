@@ -1,7 +1,6 @@
 #include "core/data/eras.hpp"
 
 #include <algorithm>
-#include <map>
 #include <numeric>
 #include <set>
 #include <utility>
@@ -59,29 +58,25 @@ class Timeline {
   }
 
  private:
-  enum class Mark { None, Normal, Fault };
-
   bool is_named(std::size_t sample) const { return !is_named_.empty() && is_named_[sample]; }
   bool is_healthy(std::size_t sample) const {
     return log_.labels()[sample] == normal_ && !is_named(sample);
   }
 
-  Mark mark_of(std::size_t sample) const {
-    if (!log_.origins().is_marked(sample)) return Mark::None;
-    return log_.labels()[sample] == normal_ ? Mark::Normal : Mark::Fault;
-  }
-
+  /// The times of the first samples after faults, and in normal marks.
   std::set<std::int64_t> cuts_ms() const {
-    std::set<std::int64_t> cuts;
-    std::map<std::int64_t, Mark> open;  // by group
+    std::set<std::int64_t> cuts, faulty_groups;
     for (const std::size_t sample : order_) {
-      const Mark mark = mark_of(sample);
-      if (mark == Mark::None && open.empty()) continue;
+      const bool is_fault = log_.labels()[sample] != normal_;
+      if (!is_fault && faulty_groups.empty()) continue;
       const std::int64_t group = log_.origins().marks.groups[sample];
-      const Mark before = std::exchange(open[group], mark);
-      if (mark == Mark::None) open.erase(group);
-      if (mark != before && (before == Mark::Fault || mark == Mark::Normal))
-        cuts.insert(ms_[sample]);
+      if (is_fault) faulty_groups.insert(group);
+      if (!is_fault && faulty_groups.erase(group) > 0) cuts.insert(ms_[sample]);
+    }
+    for (const std::int64_t start_ms : log_.notes().normal_marks_ms) {
+      const auto first =
+          std::ranges::lower_bound(order_, start_ms, {}, [this](std::size_t i) { return ms_[i]; });
+      if (first != order_.end()) cuts.insert(ms_[*first]);
     }
     return cuts;
   }

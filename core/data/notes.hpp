@@ -50,6 +50,8 @@ struct DataNotes {
   Silences open_silences = {};          ///< the long ones with which the log ends
   /// Columns with long absences that are not usual in this log; see fleet_absences().
   std::vector<std::string> often_empty = {};
+  /// With periods: the time of the first row of each one that is marked as normal.
+  std::vector<std::int64_t> normal_marks_ms = {};
   Eras eras = {};  ///< by which the values of older rows have been moved
 
   bool operator==(const DataNotes&) const = default;

@@ -61,12 +61,12 @@ void for_each_field(Fields& record, Each& each) {
   each(key), each(rows), each(of_bytes), each(has_labels), each(targets), each(shape), each(means);
   auto& [columns, target_names, label, unused, classes, gathered, lines, left_out, pictures, causes,
          series, remarks, words, traits, slow_rows, left_out_percent, levels, unreadable_times,
-         open, often_empty, eras] = notes;
+         open, often_empty, normal_marks_ms, eras] = notes;
   each(columns), each(target_names), each(label), each(unused), each(classes), each(gathered);
   each(lines), each(left_out), each(pictures), each(causes), each(series), each(remarks);
   // Windows, which have an interval, slow rows or unreadable times, are not saved.
   each(words), each(traits.units), each(traits.usual.gaps), each(traits.usual.repeats);
-  each(open.gaps), each(open.repeats), each(often_empty);
+  each(open.gaps), each(open.repeats), each(often_empty), each(normal_marks_ms);
   // The whole log is saved, so no samples are left out near alarms, and no values are moved.
   each(stretch_ms), each(times_ms);
   auto& [is_marked, groups, has_local_times, has_replaced_values] = marks;

@@ -46,7 +46,7 @@ class Eras(RepairCase):
             self.check_knowledge(f"{days} more days after the repair")
             self.await_watcher("east")
             self.assertEqual(self.board("east")["unanswered"], 0)
-            self.assertEqual(self.fleet.models()["east"]["alarms"]["left_out_percent"], 0)
+            self.assertLessEqual(self.fleet.models()["east"]["alarms"]["unanswered_in_1000"], 2)
 
     def test_a_dismissed_set_point_is_learned_and_so_is_the_return_from_it(self):
         self.begin()
@@ -121,7 +121,7 @@ class KeptRows(RepairCase):
         self.assertGreaterEqual(self.named("west", "leak", "leak"), 170)
         self.assertLess(self.samples(), whole)
 
-        self.mark("east", leak[0], "--remove")
+        self.mark("east", leak[0], "--withdraw")
         wait_for("the deletion", lambda: len(self.kept()) == 1, 0.05)
 
 

@@ -1,6 +1,7 @@
 // A forecast repeats earlier values of its target, so one bad reading would return in many of them.
 // A target that jumps further than TrainedRange::jump_max is therefore missing in that row. If it
-// stays there, the next rows count, so that a real change costs one forecast.
+// stays there, the next rows count, and so do later jumps of that size. A new load therefore costs
+// one forecast.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -27,9 +28,10 @@ class BadReadingStep final : public RowFilter {
       return RowFilter::add(row);
     auto group = groups_.find(row.group);
     if (group == groups_.end()) group = groups_.emplace(row.group, std::vector<Target>()).first;
-    // Any level is possible after a gap.
-    if (row.series_rows <= 1) group->second.clear();
     group->second.resize(ranges.size());
+    // Any level is possible after a gap.
+    if (row.series_rows <= 1)
+      for (Target& target : group->second) target.last = NAN;
     values_.assign(values->begin(), values->end());
     for (std::size_t i = 0; i < ranges.size(); ++i)
       if (std::isfinite(ranges[i].jump_max) &&
@@ -42,12 +44,15 @@ class BadReadingStep final : public RowFilter {
  private:
   struct Target {
     float last = NAN;      ///< the last good reading
-    bool is_calm = false;  ///< the last row did not jump; in a wrong unit, all rows do
+    float real_jump = 0;   ///< the largest jump after which the target has stayed
+    bool is_calm = false;  ///< the last row did not jump
 
     bool is_bad(float value, float jump_max) {
       if (std::isnan(value)) return false;
-      const bool jumps = std::abs(value - last) > jump_max;
+      const float step = std::abs(value - last);
+      const bool jumps = step > std::max(jump_max, 2 * real_jump);
       if (std::exchange(is_calm, !jumps) && jumps) return true;
+      if (jumps) real_jump = step;
       last = value;
       return false;
     }

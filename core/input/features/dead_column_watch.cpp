@@ -20,6 +20,8 @@ void DeadColumnWatch::check(InputRow& row, std::span<const float> values, bool i
     group = groups_.emplace(row.group, std::vector<State>(columns_.size())).first;
   dead_.clear();
   for (std::size_t i = 0; i < columns_.size(); ++i) {
+    // An unknown word is missing too, and other models are meant to treat it as an average one.
+    if (columns_[i].feature != columns_[i].name && !has_normal_verdict(reading_.spec)) continue;
     State& state = group->second[i];
     const ColumnSilence& silence = state.silence;
     state.silence.add(values[i]);

@@ -46,6 +46,7 @@ class PeriodStep : public RowFilter {
     return periods_.match(finder_, *row.time, row.group);
   }
   bool leaves_out(const Period& period) const { return periods_.leaves_out(period); }
+  bool is_normal(const Period& period) const { return periods_.is_normal(period); }
   bool has_periods() const { return !finder_.empty(); }
   bool has_seen_dates() const { return periods_.newest().has_value(); }
 
@@ -110,6 +111,8 @@ class LabelByPeriods final : public PeriodStep {
       const auto number = number_of(*period);
       if (!number) return number.error();
       known = numbers_.emplace(*period, *number).first;
+      if (*period != nullptr && is_normal(**period))
+        reading().found.notes.normal_marks_ms.push_back(row.time->latest_utc_ms(0));
     }
     row.label = known->second.value_or(-1);
     if (row.label >= 0) unlearned_.count_learned();

@@ -19,11 +19,13 @@ struct Log {
   std::vector<std::int32_t> labels;
   std::vector<bool> is_named;
   SampleOrigins origins;
+  std::vector<std::int64_t> normal_marks_ms;
 
   enum Kind { Unmarked, Named, Normal, Fault };
 
   /// The machine rests in every eighth row.
   Log& add(std::size_t rows, float level, Kind kind = Unmarked) {
+    if (kind == Normal) normal_marks_ms.push_back(std::ssize(labels) * kStepMs);
     for (std::size_t i = 0; i < rows; ++i) {
       const std::size_t row = labels.size();
       values.push_back(row % 8 == 7 ? 0.5F : level + static_cast<float>(row % 3) - 1);
@@ -39,7 +41,9 @@ struct Log {
 
   Dataset with(FeatureRows rows) const {
     Dataset data({2}, std::move(rows), labels, {},
-                 {.columns = {"bar", "valve"}, .classes = {"normal", "clog"}});
+                 {.columns = {"bar", "valve"},
+                  .classes = {"normal", "clog"},
+                  .normal_marks_ms = normal_marks_ms});
     data.set_origins(origins);
     return data;
   }
@@ -51,7 +55,6 @@ DataSpec spec_of_faults() {
   spec.format = "csv";
   spec.classes = 2;
   spec.normal_class = "normal";
-  spec.table.label_from = LabelSource::Periods;
   return spec;
 }
 
