@@ -16,6 +16,7 @@
 #include "core/input/bytes/byte_stream.hpp"
 #include "core/input/periods/kept_rows.hpp"
 #include "core/input/periods/log_periods.hpp"
+#include "core/input/periods/period_files.hpp"
 #include "core/input/reading.hpp"
 #include "core/input/repeated_rows.hpp"
 #include "core/input/rotated_logs.hpp"
@@ -258,6 +259,8 @@ void drop_unmarked_rows(const DataSpec& spec, const std::string& path, const Dat
   if (kept.empty()) return;
   const auto sources = find_with_periods(spec, path, Part::Train, files, true);
   if (!sources || std::ranges::none_of(sources->files, exists, &Source::path)) return;
+  // A table that logrotate has renamed withdraws nothing.
+  if (!rotated_copies_of(period_table_of_path(path, files.list), files.list).empty()) return;
   const LogPeriods periods(spec, sources->files, files, LogPeriods::Use::Labels);
   if (!periods.problem()) return;
   for (const KeptFile& file : kept)

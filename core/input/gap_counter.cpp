@@ -54,6 +54,11 @@ void GapCounter::add_silences_to(const std::vector<bool>& can_freeze, DataNotes&
   // So many groups are recordings, whose names never return, and would only swell the model file.
   constexpr std::size_t kGroupsMax = 1024, kRepeatsMax = 8192;
   const std::vector<std::string>& names = notes.columns;
+  // The groups have sensors of one kind, and a single group may be too short to show their repeats.
+  std::vector<std::uint32_t> longest(names.size());
+  for (const auto& [name, group] : groups_)
+    for (std::size_t i = 0; i < names.size(); ++i)
+      longest[i] = std::max(longest[i], group.columns[i].repeats.usual());
   std::optional<ColumnGaps> all_gaps, all_repeats;
   for (const auto& [name, group] : groups_) {
     // Groups take turns, so one without a row in the last turns has left the log.
@@ -64,7 +69,7 @@ void GapCounter::add_silences_to(const std::vector<bool>& can_freeze, DataNotes&
       const Column& column = group.columns[i];
       if (dead_after_rows(group.usual_gap(i)) > kDeadAfterRowsMin)
         gaps[names[i]] = group.usual_gap(i);
-      if (can_freeze[i] && column.repeats.usual() > 0) repeats[names[i]] = column.repeats.usual();
+      if (can_freeze[i] && column.repeats.usual() > 0) repeats[names[i]] = longest[i];
       if (is_current && column.open.gap >= kDeadAfterRowsMin)
         notes.open_silences.gaps[key][names[i]] = column.open.gap;
       if (is_current && can_freeze[i] && column.open.repeat >= kFrozenAfterRowsMin)
@@ -97,11 +102,11 @@ std::vector<std::string> GapCounter::often_empty(const std::vector<std::string>&
   return found;
 }
 
-void GapCounter::describe(const std::vector<std::string>& derived, DataNotes& notes) const {
-  const std::set<std::string> computed(derived.begin(), derived.end());
+void GapCounter::describe(const std::vector<std::string>& exempt, DataNotes& notes) const {
+  const std::set<std::string> steady(exempt.begin(), exempt.end());
   std::vector<bool> can_freeze;
   can_freeze.reserve(notes.columns.size());
-  for (const std::string& name : notes.columns) can_freeze.push_back(!computed.contains(name));
+  for (const std::string& name : notes.columns) can_freeze.push_back(!steady.contains(name));
   add_silences_to(can_freeze, notes);
   notes.often_empty = often_empty(notes.columns);
 }

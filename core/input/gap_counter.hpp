@@ -21,8 +21,8 @@ class GapCounter {
   void add(std::string_view group, std::span<const float> row);
 
   /// Sets the usual and the open silences, and the columns that are often empty. `notes.columns`
-  /// are the names of a row's values. Those that are `derived` from words or times never freeze.
-  void describe(const std::vector<std::string>& derived, DataNotes& notes) const;
+  /// are the names of a row's values. The `exempt` ones never freeze.
+  void describe(const std::vector<std::string>& exempt, DataNotes& notes) const;
 
  private:
   /// The longest series that have ended, in descending order. The last of them is the usual one.

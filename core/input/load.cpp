@@ -103,7 +103,9 @@ class DatasetBuilder final : public RowSink {
     if (unanswered_ > 0) notes_.remarks.push_back(unanswered_text() + ", and give no sample");
     if (training && format_.supports("outliers"))
       if (auto done = treat_outliers(); !done) return done.error();
-    gaps_.describe(derived_features(spec_), notes_);
+    // Whole recordings are no log, and may be padded with one value.
+    gaps_.describe(spec_.series.whole_recordings ? notes_.columns : derived_features(spec_),
+                   notes_);
     auto samples = make_samples(training);
     if (!samples) return samples.error();
     if (forecasts_)

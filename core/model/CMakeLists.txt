@@ -43,3 +43,4 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64" AND NOT SIGNET_CPU STREQUAL "ho
 endif()
 
 add_subdirectory(file)
+set_source_files_properties(adam.cpp PROPERTIES COMPILE_OPTIONS -fno-math-errno)

@@ -23,7 +23,11 @@ void Adam::update(std::size_t first, std::span<const float> gradient, std::span<
   Eigen::Map<Eigen::ArrayXf> mean(mean_.data() + first, size), square(square_.data() + first, size);
   mean += (1 - kAdamBeta1) * (g - mean);
   square += (1 - beta2_) * (g * g - square);
-  Eigen::Map<Eigen::ArrayXf>(x.data(), size) -= rate_ * mean / (square.sqrt() + kAdamEpsilon);
+  // Eigen's own root is an estimate for aligned values and exact for the others, so that results
+  // would depend on addresses. The compiler vectorises this one.
+  const auto root = [](float value) { return std::sqrt(value); };
+  Eigen::Map<Eigen::ArrayXf>(x.data(), size) -=
+      rate_ * mean / (square.unaryExpr(root) + kAdamEpsilon);
 }
 
 }  // namespace signet

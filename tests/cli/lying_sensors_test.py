@@ -50,7 +50,8 @@ class LyingSensors(Workbench):
             def row(number: int, draw: random.Random, name: str = name) -> list[object]:
                 return pump(number, draw, name == "a" and 240 <= number < 336)
 
-            self.log(f"boards/{name}.csv", "bar,flow,amps", range(3000), changed(row, absent.get(name, range(0)), 1, ""))
+            self.log(f"boards/{name}.csv", "bar,flow,amps", range(3000),
+                     changed(row, absent.get(name, range(0)), 1, ""))
         self.write("boards/a.labels", "from,to,label\n2025-01-16 00:00,2025-01-20 00:00,leak\n")
         self.train("--faults", seed=seed)
 
@@ -59,7 +60,8 @@ class LyingSensors(Workbench):
             self.train_pumps({}, seed)
             self.log("new.csv", "bar,flow,amps", range(3000, 3400), changed(pump, range(3100, 3300), 0, 6.125))
             self.assertEqual(self.classes("m.b.safetensors"), ["normal"] * 159 + [""] * 141 + ["normal"] * 100)
-            self.assertIn("'bar' has had the same value for 60 rows", self.signet("predict", "m.b.safetensors", "new.csv").stderr)
+            self.assertIn("'bar' has had the same value for 60 rows",
+                          self.signet("predict", "m.b.safetensors", "new.csv").stderr)
             self.log("new.csv", "bar,flow,amps", range(3000, 3400), changed(pump, range(3100, 3300), 0, 2.125))
             self.assertEqual(set(self.classes("m.b.safetensors")[100:300]), {"leak"})
             self.log("new.csv", "bar,flow,amps", range(3000, 3400), changed(pump, range(3100, 3300), 2, 0))
@@ -111,13 +113,14 @@ class LyingSensors(Workbench):
             cells = [[f"{draw.gauss(40, 1):.3f}".replace(".", mark) for _ in range(2)] for _ in range(600)]
             cells[300][0], cells[400][0], cells[401][0] = "-275", "9999", "9999"
             self.write("boards/a.csv", "".join(separator.join(row) + "\n" for row in [["supply", "back"], *cells]))
-            self.assertIn("600 samples", self.signet("init", "boards", "--boards", "--anomalies").stderr.replace("599", "600"))
+            self.assertRegex(self.signet("init", "boards", "--boards", "--anomalies").stderr, "(599|600) samples")
 
     def test_init_matches_the_columns_of_a_second_header_by_name(self) -> None:
         jobs = []
         for order in (0, 1, 2, 3), (3, 0, 1, 2), (0, 2, 1, 3):
             draw = random.Random(1)
-            rows = [[datetime(2025, 1, 6) + timedelta(minutes=row), *pump(row, draw)] for row in range(1200)]
+            rows = [[str(datetime(2025, 1, 6) + timedelta(minutes=row)), *map(str, pump(row, draw))]
+                    for row in range(1200)]
             header = ["time", "bar", "flow", "amps"]
             self.write_table("log.csv", header, rows[:400] + [[row[i] for i in order] for row in [header, *rows[400:]]])
             jobs.append(self.signet("init", "log.csv", "--anomalies").stdout)

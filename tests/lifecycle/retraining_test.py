@@ -344,7 +344,7 @@ class Retraining(FleetCase):
                     "model.loss": '"mean_squared_error"'})
         self.assertIn("another task", self.await_state("a", "current")["reason"])
 
-    def test_a_model_that_follows_a_lasting_change_is_taken_once_it_is_better(self):
+    def test_a_model_that_follows_a_lasting_change_is_taken_once_the_owner_accepts_it(self):
         """Two thirds of the second log are from before the change, and there the old model is exact."""
         dice = random.Random(1)
         lines = ["time,u,y\n"]
@@ -360,8 +360,11 @@ class Retraining(FleetCase):
         write(self.fleet.log("a"), "".join(lines[:1 + 120 * 60]))
         self.assertIn("a much worse night than the last good one: 'a'", self.train(job, code=USELESS))
         write(self.fleet.log("a"), "".join(lines))
-        self.train(job)
+        self.assertIn("a much worse night than the last good one: 'a'", self.train(job, code=USELESS))
+        self.fleet.ask("deploy", "3", "--force")
         self.assertEqual(self.states(), {"a": ("current", "3")})
+        self.train(job)
+        self.assertTrue(self.fleet.health()["healthy"], self.fleet.health()["text"])
 
     def test_a_board_prints_the_balanced_accuracy_by_which_it_decides(self):
         self.open("a")

@@ -74,6 +74,7 @@ class Year:
         # No rule catches a wrong unit in a board's own log, and a new card has lost the board's own model. Such a
         # board is judged again after the next quiet week with a good run, once its log has three weeks.
         self.excused = set()
+        self.have_held = set()
         # Boards whose model has an old unit, or comes from a run that reported a board's missed rounds. They are
         # judged again with their next model, and at the latest after a quiet week.
         self.unjudged = set()
@@ -255,6 +256,10 @@ class Year:
         health, problems = self.fleet.health(), self.problems()
         if self.kind == "anomalies":  # Each week has a fault, which nobody marks.
             problems.pop("unanswered_alarms", None)
+        self.have_held.update(problems.get("worse_night", {}).get("boards", []))
+        # Only the owner ends the problem of a board that has lost its model during a hold.
+        if self.have_held.issuperset(problems.get("lost_hold", {}).get("boards", [])):
+            problems.pop("lost_hold", None)
         if not event and any(one["needs_action"] for one in problems.values()):
             self.complain(event, "a quiet week is not healthy: " + health["text"])
         cause = CONNECTED.get(event)

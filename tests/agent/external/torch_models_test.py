@@ -150,7 +150,8 @@ def train():
     model = model_of(case["layers"], 100 + board)
     shared = [name for name in model.state_dict() if name.endswith((".level", ".calls"))]
     if os.path.exists("shares constants"):
-        shared += [name for name, _ in model.named_buffers() if name in model.state_dict() and not name.endswith(".rows")]
+        shared += [name for name, _ in model.named_buffers()
+                   if name in model.state_dict() and not name.endswith(".rows")]
     signet.train(model, loss, data, held_out=rows(case["seed"], 60), rounds=70 if crashes else None, shared=shared)
 
 
