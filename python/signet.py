@@ -1144,7 +1144,7 @@ _MECHANISMS = {
     "torch.nn.modules.batchnorm": _STATISTICS,
     "torch.nn.modules.instancenorm": _STATISTICS,
     "torch.nn.utils.parametrizations": ("_u", "_v"),
-    "torch.ao.quantization": ("min_val", "max_val", "histogram", "scale", "zero_point",
+    "torch.ao.quantization": ("min_val", "max_val", "histogram", "scale", "zero_point", "eps",
                               "observer_enabled", "fake_quant_enabled"),
 }
 

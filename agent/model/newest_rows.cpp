@@ -21,18 +21,6 @@ namespace {
 
 constexpr const char *kUsualErrorKey = "board_usual_error", *kNewestKey = "board_newest_samples";
 
-/// The inputs that are derived from words and times never die.
-std::vector<std::string> dead_at_end(const ModelCard& card, const Dataset& data) {
-  const auto trained = trained_inputs(card);
-  if (!trained || !trained->watches_gaps) return {};
-  const std::vector<std::string> derived = derived_features(card.data);
-  std::vector<std::string> names = dead_columns(trained->rows.usual, data.notes().open_silences);
-  std::erase_if(names,
-                [&](const std::string& name) { return std::ranges::count(derived, name) > 0; });
-  names.resize(std::min(names.size(), NewestRows::kNamedMax));
-  return names;
-}
-
 /// Without times, these are the rows that were added since the last model, or else as many as then.
 std::size_t count_of_newest(const Dataset& data, const ModelLabels* before) {
   if (const std::vector<std::int64_t>& ms = data.origins().ms; !ms.empty()) {
@@ -66,13 +54,25 @@ std::vector<std::size_t> newest_samples(const Dataset& data, std::size_t count) 
 
 }  // namespace
 
+/// The inputs that are derived from words and times never die.
+std::vector<std::string> dead_columns_at_end(const ModelCard& card, const Dataset& data) {
+  const auto trained = trained_inputs(card);
+  if (!trained || !trained->watches_gaps || card.has_normal_verdict()) return {};
+  const std::vector<std::string> derived = derived_features(card.data);
+  std::vector<std::string> names = dead_columns(trained->rows.usual, data.notes().open_silences);
+  std::erase_if(names,
+                [&](const std::string& name) { return std::ranges::count(derived, name) > 0; });
+  names.resize(std::min(names.size(), NewestRows::kNamedMax));
+  return names;
+}
+
 NewestLook look_at_newest_rows(const Candidate& candidate, const TrainedModel& model,
                                const ModelScore& score, const Dataset& data,
                                const ModelLabels* before) {
   const ModelCard& card = model.card;
   if (card.has_normal_verdict() || !candidate.may_be_held || data.notes().columns.empty())
     return {};
-  NewestLook look{.found = {.dead_columns = dead_at_end(card, data)}};
+  NewestLook look{.found = {.dead_columns = dead_columns_at_end(card, data)}};
   // A forecast falls back on the trivial answer, and reports its live error.
   const auto night = card.data.series.forecasts() ? std::nullopt : night_error(score);
   const std::size_t count = std::min(count_of_newest(data, before), data.size());

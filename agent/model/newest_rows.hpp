@@ -15,6 +15,9 @@ struct NewestLook {
   Metadata keys = {};  ///< for the model's file, if the board takes it
 };
 
+/// See NewestRows::dead_columns.
+std::vector<std::string> dead_columns_at_end(const ModelCard& card, const Dataset& data);
+
 /// Looks at `model`, which is in use after the decision on `candidate`, and has the result `score`
 /// on the held-out samples of `data`. `before` is the model of the same task that was in use until
 /// then, or null. Finds nothing for faults and anomalies, whose watcher reports at once.

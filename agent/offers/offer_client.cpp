@@ -173,6 +173,13 @@ void OfferClient::end_postponed(const ModelOffer& offer) {
                 [&](const auto& one) { return one.second.fetched.offer.id == offer.id; });
 }
 
+void OfferClient::set_dead_columns(const std::string& job, RunId run,
+                                   std::vector<std::string> columns) {
+  const auto found = decisions_.find(job);
+  if (found != decisions_.end() && found->second.run == run)
+    found->second.newest_rows.dead_columns = std::move(columns);
+}
+
 void OfferClient::set_score(const std::string& job, RunId run, const ModelScore& score,
                             std::optional<bool> loses_to_trivial) {
   const auto found = decisions_.find(job);

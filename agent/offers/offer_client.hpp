@@ -63,6 +63,7 @@ class OfferClient {
   /// Replaces the result of the job's model in use, if that is still the one of `run`.
   void set_score(const std::string& job, RunId run, const ModelScore& score,
                  std::optional<bool> loses_to_trivial);
+  void set_dead_columns(const std::string& job, RunId run, std::vector<std::string> columns);
 
   /// Replaces the alarms of a job that has a model in use. Returns false if they are the same.
   bool set_alarms(const std::string& job, const std::optional<AlarmReport>& alarms);

@@ -58,16 +58,18 @@ std::vector<Plateau> plateaus_in(const Series& series) {
 }
 
 /// Counts what fits a course, and what does not. `Beyond` orders two values in its direction. A
-/// value is bad if the course goes on after it, and a reset if the course begins anew with it.
+/// value is bad if the course goes on after it, and a reset if the course begins anew with it. Two
+/// resets from about the same value show a cycle, such as that of a day's total or of a tank.
 template <typename Beyond>
 struct Fit {
-  std::size_t rows = 0, steps = 0, bad_rows = 0, bad_values = 0, resets = 0, few = 0;
+  std::size_t rows = 0, steps = 0, bad_rows = 0, bad_values = 0, resets = 0, cycles = 0, few = 0;
 
   void add(const Series& series) {
     const std::vector<Plateau> plateaus = plateaus_in(series);
     rows += series.size();
     few += few_of(series.size());
     const Plateau* last = nullptr;
+    double last_peak = NAN;
     for (const Plateau& plateau : plateaus) {
       if (is_bad(last, plateau, &plateau == &plateaus.back() ? nullptr : &plateau + 1)) {
         ++bad_values;
@@ -75,7 +77,11 @@ struct Fit {
         continue;
       }
       steps += last != nullptr && Beyond()(plateau.value, last->value) ? 1 : 0;
-      resets += last != nullptr && Beyond()(last->value, plateau.value) ? 1 : 0;
+      if (last != nullptr && Beyond()(last->value, plateau.value)) {
+        ++resets;
+        const double from_last_peak = std::abs(last->value - std::exchange(last_peak, last->value));
+        cycles += 4 * from_last_peak < std::abs(last->value - plateau.value) ? 1 : 0;
+      }
       last = &plateau;
     }
   }
@@ -90,7 +96,7 @@ struct Fit {
   /// Among many steps, a bad value may last long, as the 0 of a meter that restarts.
   bool holds() const {
     return (resets == 0 && bad_values <= few && kRowsPerBadRow * bad_rows <= rows) ||
-           (Course{.steps = steps}.is_steady() && resets <= few &&
+           (Course{.steps = steps}.is_steady() && resets <= few && cycles == 0 &&
             9 * (bad_values + resets) <= steps);
   }
 };

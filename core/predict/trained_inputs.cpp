@@ -76,10 +76,12 @@ class RangeFinder {
             std::min(a.clip_low, b.clip_low), std::max(a.clip_high, b.clip_high)};
   }
 
-  /// The largest trained change of a target from one row to the next; infinite if it is unknown.
+  /// The largest trained change of a target from one row to the next; infinite if it is unknown, or
+  /// if the model does not check its sensors.
   float largest_step(const std::string& column) const {
     const auto found = places_.find(derived_name(column, "-1"));
-    if (found == places_.end() || std::ranges::count(card_.data.target_columns, column) == 0)
+    if (found == places_.end() || !card_.watches_gaps() ||
+        std::ranges::count(card_.data.target_columns, column) == 0)
       return INFINITY;
     const TrainedRange steps =
         has_range(card_.seen, found->second) ? of_file(found->second) : of_fleet(found->second);

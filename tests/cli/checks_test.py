@@ -123,7 +123,7 @@ class Checks(Workbench):
         service.wait_for_words("there are no predictions, because no input of the model has a value")
         self.append(f"{stamp(60 * 440)},5,20.5 °C,\n")
         service.wait_for_words("predictions continue")
-        self.assertEqual([one["time"] for one in service.answers()], [stamp(60 * i) for i in (*range(400, 410), 440)])
+        self.assertEqual([one["time"] for one in service.answers()], [stamp(60 * i) for i in (*range(400, 409), 440)])
 
     def test_the_service_says_that_the_logger_has_slowed_down(self):
         self.write_wave("boards/a.csv", 300)

@@ -68,9 +68,12 @@ class WildValues(LogCase):
                     done = self.signet("predict", f"{model}.safetensors", f"boards/{board}.csv")
                     self.assertNotIn("training range", done.stderr)
                     free = self.signet("predict", self.without_limits(f"{model}.safetensors"), f"boards/{board}.csv")
-                    self.assertTrue(done.stdout == free.stdout)
+                    # While all sensors are dead, the ranges decide whether a row gets an answer.
+                    lines = enumerate(zip(done.stdout.splitlines(), free.stdout.splitlines(), strict=True))
+                    self.assertLessEqual({row for row, (own, other) in lines if own != other},
+                                         set(range(310, 361)) if task == ("--target", "t") else set())
 
-    def test_a_spike_of_the_target_returns_only_a_day_later_and_a_new_level_is_followed(self):
+    def test_a_spike_of_the_target_does_not_return_and_a_new_level_is_followed(self):
         def table(path, change):
             self.write_table(path, ["time", "t"], [(at(m), celsius(m) + change(m)) for m in range(0, 28800, 30)])
 
@@ -80,7 +83,7 @@ class WildValues(LogCase):
         self.init("boards/a.csv", *FORECAST, "--agents", "1")
         self.train(200)
         far = [row["time"] for row in self.predict("m.a.safetensors", "spike.csv") if abs(float(row["t"]) - 18) > 30]
-        self.assertEqual(far, [at(14400).isoformat(), at(14400 + 1440 - 120).isoformat()])
+        self.assertEqual(far, [])
         self.assertAlmostEqual(float(self.predict("m.a.safetensors", "level.csv")[-1]["t"]), 1018, delta=30)
 
     def test_a_new_nightly_load_is_forecast_by_the_measured_values_of_yesterday(self):
@@ -104,6 +107,7 @@ class WildValues(LogCase):
         rows = [[celsius(9 * i), 980 + celsius(9 * i + 120), celsius(9 * i + 1)] for i in range(400)]
         self.write_table("boards/a.csv", ["t", "hpa", "u"], rows)
         rows[-1][1:], rows[-2][0] = (0, 1e30), 65535
+        rows[100][0] = rows[101][0] = 65535  # After a jump that has lasted, the next one counts as real.
         self.write_table("wild.csv", ["t", "hpa", "u"], rows)
         table = numpy.array(rows, numpy.float32)
         for task, sample in ((("--target", "t"), table[-1, 1:]),

@@ -62,16 +62,18 @@ class Weeks(NightsCase):
 
 
 class BadNights(NightsCase):
-    def test_the_remedy_ends_a_hold_and_a_real_change_has_none(self) -> None:
+    def test_the_remedy_ends_a_hold_also_after_a_real_change(self) -> None:
         self.open_with("abc")
         self.train(JOB)
-        write(self.fleet.log("a"), readings("a", spoiled=200))
-        write(self.fleet.log("b"), readings("b", factor=1.5))
-        self.train(JOB)
-        self.assertEqual(self.states(), {"a": ("declined", "1"), "b": ("current", "2"), "c": ("current", "2")})
-        self.fleet.ask(*self.fleet.health()["problems"][0]["command"].split()[1:])
-        self.assertEqual(self.states()["a"], ("current", "2"))
-        self.assertEqual(self.problems(), [])
+        for run, (board, log) in enumerate({"a": readings("a", spoiled=200),
+                                            "b": readings("b", factor=1.5)}.items(), 2):
+            write(self.fleet.log(board), log)
+            self.train(JOB)
+            self.assertEqual(self.states(), {**dict.fromkeys("abc", ("current", str(run))),
+                                             board: ("declined", str(run - 1))})
+            self.fleet.ask(*self.fleet.health()["problems"][0]["command"].split()[1:])
+            self.assertEqual(self.states()[board], ("current", str(run)))
+            self.assertEqual(self.problems(), [])
 
     def test_a_forecast_is_taken_although_its_newest_days_are_much_harder(self) -> None:
         self.open()

@@ -65,8 +65,7 @@ class BadReadingStep final : public RowFilter {
 }  // namespace
 
 std::unique_ptr<RowSink> make_bad_readings(Reading& reading, RowSink& next) {
-  const bool applies =
-      reading.options.trained != nullptr && reading.spec.series.derive == Derive::Changes;
+  const bool applies = reading.options.trained != nullptr && reading.spec.series.forecasts();
   return applies ? std::make_unique<BadReadingStep>(reading, next) : nullptr;
 }
 

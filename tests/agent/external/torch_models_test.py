@@ -28,6 +28,8 @@ import signet  # noqa: E402
 loss = nn.functional.cross_entropy
 torch.set_num_threads(1)
 warnings.filterwarnings("error", "signet:")
+# Each start draws other constants.
+warnings.filterwarnings("ignore", "signet: the values of the run's model replace")
 WIDTH, CLASSES, LAYERS_IN_MODEL, LARGE_VALUES = 12, 4, 4, 400_000
 
 

@@ -430,7 +430,8 @@ def stateful(seed, frozen_outputs=5):
 
 
 def run_tensors(learner, **state):
-    """What an agent would send for a run that has begun with this learner's model."""
+    """What an agent would send for a run that has begun with this learner's model, which shares its constants."""
+    learner._untrained.may_leave |= learner._untrained.saved.keys() - learner._untrained.changing
     learner.adopt({"parameters": [], "state": {"constants": [], "changing": [], "frozen_digest": ""}})
     tensors = learner.describe(learner.weights.get(), 64)
     tensors["state"].update(state)
@@ -486,7 +487,8 @@ class WholeState(unittest.TestCase):
         first, second = stateful(1), stateful(2)
         tensors = run_tensors(learner_of(first, (X, Y)))
         learner = learner_of(nn.DataParallel(second), (X, Y))
-        learner.adopt(tensors)
+        with self.assertWarnsRegex(UserWarning, "replace this program's"):
+            learner.adopt(tensors)
         learner.weights.set(signet._Weights(first).get())
         self.assert_same(second, first)
         list(learner.gradient(learner.weights.get(), signet.Round(0, 9, 64, 4, 1, 0)))
