@@ -168,8 +168,7 @@ class FaultKeeper {
     if (excerpts.empty()) return {};
     const auto head = head_of(reading, source.path);
     if (!head) return head.error();
-    const Status read = collect_lines(reading, source.path, turns, excerpts);
-    if (!read) return read;
+    if (auto read = collect_lines(reading, source.path, turns, excerpts); !read) return read;
     for (const auto& [number, excerpt] : excerpts)
       if (auto written = write(kept_file_name(wanted_[number].fault, excerpt.rows, source.path),
                                *head + excerpt.text);
@@ -184,21 +183,20 @@ class FaultKeeper {
                        std::map<std::size_t, Excerpt>& excerpts) {
     std::string heading;
     std::size_t headings = 0;
-    const Status read =
-        for_each_line(reading, path, [&](std::size_t number, std::string_view line) {
-          const auto next = turns.upper_bound(number);
-          if (next == turns.begin()) return true;
-          if (is_heading(line)) {
-            heading = line;
-            ++headings;
-          } else if (const std::size_t own = std::prev(next)->second; own != kNoExcerpt) {
-            Excerpt& excerpt = excerpts[own];
-            if (std::exchange(excerpt.headings, headings) != headings) excerpt.text += heading;
-            excerpt.text += line;
-            bytes_ += line.size();
-          }
-          return bytes_ <= kKeptBytesMax;
-        });
+    Status read = for_each_line(reading, path, [&](std::size_t number, std::string_view line) {
+      const auto next = turns.upper_bound(number);
+      if (next == turns.begin()) return true;
+      if (is_heading(line)) {
+        heading = line;
+        ++headings;
+      } else if (const std::size_t own = std::prev(next)->second; own != kNoExcerpt) {
+        Excerpt& excerpt = excerpts[own];
+        if (std::exchange(excerpt.headings, headings) != headings) excerpt.text += heading;
+        excerpt.text += line;
+        bytes_ += line.size();
+      }
+      return bytes_ <= kKeptBytesMax;
+    });
     if (bytes_ <= kKeptBytesMax) return read;
     return make_error(
         ErrorKind::Full,

@@ -6,7 +6,6 @@
 #include "agent/model/board_labels.hpp"
 #include "agent/model/comparison.hpp"
 #include "agent/model/good_night.hpp"
-#include "agent/model/newest_rows.hpp"
 #include "agent/model/private_model.hpp"
 #include "core/base/margins.hpp"
 #include "core/data/dataset.hpp"
@@ -179,17 +178,15 @@ std::optional<PresentScore> present_score(const Job& job, const StoredModel& in_
   const auto data = load_samples(load, job);
   const double share =
       std::min(job.evaluate.holdout.value_or(0), holdout_of(in_use.labels).value_or(1));
-  if (!data) return PresentScore();
-  const PresentScore unmeasured{.dead_columns = dead_columns_at_end(card, **data)};
-  if ((is_adapted && !reference) || share == 0 || !has_same_split(in_use, job.data, **data))
-    return unmeasured;
+  if ((is_adapted && !reference) || !data || share == 0 ||
+      !has_same_split(in_use, job.data, **data))
+    return PresentScore();
   const auto samples = samples_to_compare(**data, share);
-  if (samples.size() < kComparedSamplesMin) return unmeasured;
+  if (samples.size() < kComparedSamplesMin) return PresentScore();
   const auto errors = sample_errors(card, reference ? *reference : in_use.model.parameters, **data,
                                     samples, {card, job.training.balance_classes});
   if (!errors) return std::nullopt;  // The data have other columns.
-  return PresentScore{errors->score, loses_on(card, **data, samples, *errors),
-                      unmeasured.dead_columns};
+  return PresentScore{errors->score, loses_on(card, **data, samples, *errors)};
 }
 
 Measurement measure_models(const ModelPair& pair) {

@@ -37,7 +37,6 @@ Measurement measure_models(const ModelPair& pair);
 struct PresentScore {
   ModelScore score = {};  ///< empty with too few samples
   std::optional<bool> loses_to_trivial = {};
-  std::optional<std::vector<std::string>> dead_columns = {};  ///< none without data
 };
 
 /// The result of the model in use on the samples that `job` now holds out, and that the model has

@@ -8,6 +8,7 @@
 #include "agent/model/comparison.hpp"
 #include "agent/model/decision.hpp"
 #include "agent/model/good_night.hpp"
+#include "agent/model/own_candidate.hpp"
 #include "core/base/from_text.hpp"
 #include "core/base/margins.hpp"
 #include "core/base/text.hpp"
@@ -20,6 +21,18 @@ namespace signet {
 namespace {
 
 constexpr const char *kUsualErrorKey = "board_usual_error", *kNewestKey = "board_newest_samples";
+
+/// The inputs that are derived from words and times never die.
+std::vector<std::string> dead_columns_at_end(const ModelCard& card, const Dataset& data) {
+  const auto trained = trained_inputs(card);
+  if (!trained || !trained->watches_gaps) return {};
+  const std::vector<std::string> derived = derived_features(card.data);
+  std::vector<std::string> names = dead_columns(trained->rows.usual, data.notes().open_silences);
+  std::erase_if(names,
+                [&](const std::string& name) { return std::ranges::count(derived, name) > 0; });
+  names.resize(std::min(names.size(), NewestRows::kNamedMax));
+  return names;
+}
 
 /// Without times, these are the rows that were added since the last model, or else as many as then.
 std::size_t count_of_newest(const Dataset& data, const ModelLabels* before) {
@@ -54,16 +67,12 @@ std::vector<std::size_t> newest_samples(const Dataset& data, std::size_t count) 
 
 }  // namespace
 
-/// The inputs that are derived from words and times never die.
-std::vector<std::string> dead_columns_at_end(const ModelCard& card, const Dataset& data) {
-  const auto trained = trained_inputs(card);
-  if (!trained || !trained->watches_gaps || card.has_normal_verdict()) return {};
-  const std::vector<std::string> derived = derived_features(card.data);
-  std::vector<std::string> names = dead_columns(trained->rows.usual, data.notes().open_silences);
-  std::erase_if(names,
-                [&](const std::string& name) { return std::ranges::count(derived, name) > 0; });
-  names.resize(std::min(names.size(), NewestRows::kNamedMax));
-  return names;
+std::optional<std::vector<std::string>> present_dead_columns(const Job& job,
+                                                             const ModelCard& in_use,
+                                                             const LoadSamples& load) {
+  if (in_use.has_normal_verdict() || !in_use.watches_gaps()) return std::nullopt;
+  const auto data = load_samples(load, job);
+  return data ? std::optional(dead_columns_at_end(in_use, **data)) : std::nullopt;
 }
 
 NewestLook look_at_newest_rows(const Candidate& candidate, const TrainedModel& model,

@@ -15,8 +15,11 @@ struct NewestLook {
   Metadata keys = {};  ///< for the model's file, if the board takes it
 };
 
-/// See NewestRows::dead_columns.
-std::vector<std::string> dead_columns_at_end(const ModelCard& card, const Dataset& data);
+/// NewestRows::dead_columns of the model in use at the start of a run, which may offer no other.
+/// None for a model with a watcher, and if the data cannot be read.
+std::optional<std::vector<std::string>> present_dead_columns(const Job& job,
+                                                             const ModelCard& in_use,
+                                                             const LoadSamples& load);
 
 /// Looks at `model`, which is in use after the decision on `candidate`, and has the result `score`
 /// on the held-out samples of `data`. `before` is the model of the same task that was in use until

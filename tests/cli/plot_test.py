@@ -92,7 +92,7 @@ class Forecasts(Plots):
             self.check(panel, part, timed(rows))
         self.assertEqual(len(panel.parts("forecast")), 2)
         self.check(panel, panel.points("forecast"), column(self.predict(OWN, "log.csv"), "power"))
-        self.write_table("log.csv", ["time", "power"], log[:-1] + [(log[-1][0], 9999)])
+        self.write_table("log.csv", ["time", "power"], log[:-2] + [(time, 9999) for time, _ in log[-2:]])
         picture = self.plot(OWN, "log.csv")
         self.assertIn("drawn at the edge", picture.notes)
         self.assertLess(float(picture.panels[0].texts("y")[-1]), 20)
@@ -174,7 +174,8 @@ class Forecasts(Plots):
         [panel] = self.plot(OWN, "log.csv").panels
         self.assertEqual(panel.heading, "")
         self.check(panel, panel.points("forecast"), column(self.predict(OWN, "log.csv")[-168:], "kw"))
-        self.write_table("log.csv", header, [*((time, 5, tariff) for time, _, tariff in log[:-3]), *future])
+        self.write_table("log.csv", header, [*((time, 5 + row % 2 / 1000, tariff)
+                                               for row, (time, _, tariff) in enumerate(log[:-3])), *future])
         self.assertEqual(self.plot(OWN, "log.csv").panels[0].heading, "some forecasts are the last value")
 
     def test_a_simulation_shows_only_held_out_forecasts(self) -> None:
