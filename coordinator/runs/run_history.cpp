@@ -40,7 +40,7 @@ void add_standings(const std::string& folder, std::span<RunResult> runs) {
 }
 
 Result<SavedRun> read_judged_run(const std::string& state_file) {
-  auto run = read_saved_run(state_file);
+  auto run = read_saved_run(state_file, LockedBy::Reader);
   if (!run || !RunFolders::is_run_folder(folder_of(run->result.state_file))) return run;
   const std::string folder = folder_of(folder_of(folder_of(run->result.state_file)));
   add_standings(folder, {&run->result, 1});

@@ -19,7 +19,8 @@ std::vector<RunNoted> unrecorded_runs(std::span<const RunResult> runs, const Run
 /// If the history cannot be read, it warns, and the runs count as unrecorded.
 void add_standings(const std::string& folder, std::span<RunResult> runs);
 
-/// read_saved_run() with the standing of a numbered run.
+/// read_saved_run() with the standing of a numbered run. It waits for the file, because `serve`
+/// still adds the traffic of the downloads to a run that is done.
 Result<SavedRun> read_judged_run(const std::string& state_file);
 
 }  // namespace signet

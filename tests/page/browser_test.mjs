@@ -758,7 +758,9 @@ test("a job for faults has its false alarms and its boards' alarms, and no accur
     // The fault comes back on the other pump. The name of its class is the owner's text.
     fleet.write("west.csv", pumpLog({ seed: 2, level: 30, days: 5, clogDay: 4 }));
     const said = await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
-    assert.match(said, /left out: 20 % on 'west'[^]*needs attention: .*'<b>clog' on 'west' \(1 alarm\)/);
+    assert.match(said, /left out: 20 % on 'west'/);
+    // The watcher reports the alarm, which may take longer than the run.
+    await soon("the alarm", async () => /needs attention: .*'<b>clog' on 'west' \(1 alarm\)/.test(await fleet.signet("status")));
     assert.match(await (await fetch(`${fleet.address}/metrics`)).text(), /^signet_board_unanswered_alarms\{board="west",training="pumps",class="<b>clog"\} 1/m);
     await go(pages, "Fleet");
     await shows(pages, "alarms", card("pumps"), /needs attention[^]*'<b>clog' on 'west'[^]*signet alarms[^]*west\s+run 3[^\n]*unanswered alarms/);
