@@ -8,7 +8,7 @@ target_link_libraries(signet_live_error PUBLIC signet::export signet::wire
 add_library(signet_agent_follow STATIC
   alarm_journal.cpp alarm_record.cpp forecast_record.cpp known_file.cpp known_rows.cpp outage_watch.cpp recent_errors.cpp replay.cpp
   file_state.cpp folder_watch.cpp follow.cpp follow_files.cpp follow_log.cpp log_files.cpp
-  log_reader.cpp model_watch.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
+  log_reader.cpp model_watch.cpp needed_part.cpp new_files.cpp prediction_sensors.cpp prediction_service.cpp publisher.cpp)
 add_library(signet::agent_follow ALIAS signet_agent_follow)
 target_link_libraries(signet_agent_follow
   PUBLIC signet::mqtt_link signet::platform signet::predict signet::wire

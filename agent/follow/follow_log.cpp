@@ -20,7 +20,7 @@ class FollowedTable final : public SampleSink {
   /// Returns the first piece of the next table, if that has ended this one.
   std::optional<LogPiece> read() {
     const FollowedPath followed = service_.followed();
-    is_watched_ = followed.is_watched;
+    is_watched_ = bool{followed.watched};
     DataFiles files = followed.files;
     files.open = [&](const std::string& path) -> Result<OpenedFile> {
       if (path != name_ || lines_ > 0) return followed.files.open(path);

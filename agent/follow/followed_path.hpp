@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "agent/follow/file_state.hpp"
@@ -16,6 +17,15 @@ namespace signet {
 inline std::uint64_t rows_recalled(const DataSpec& spec) {
   return AnswerStream::rows_remembered(spec.series);
 }
+
+/// The least length of the old lines before the first new one, and a generous length of a line.
+inline constexpr std::uint64_t kRowContextBytes = 1 << 20, kLongLineBytes = 512;
+
+/// What decides how far back a watcher has to read.
+struct WatchedRows {
+  std::optional<std::int64_t> scored_ms = {};  ///< the time of the last row that it has scored
+  std::uint64_t silence_rows = 0;              ///< the most that it takes to find a dead column
+};
 
 /// The beginning of a file whose rows the service has seen before.
 struct KnownPart {
@@ -33,7 +43,7 @@ struct FollowedPath {
   std::function<KnownPart(const std::string& path)> known_part = [](const std::string& /*path*/) {
     return KnownPart();
   };
-  bool is_watched = false;  ///< a watcher reads all earlier files, not only those for context
+  std::function<WatchedRows()> watched = {};  ///< only for a watcher
 };
 
 }  // namespace signet

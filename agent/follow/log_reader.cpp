@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agent/board/access_advice.hpp"
+#include "agent/follow/needed_part.hpp"
 #include "core/base/error.hpp"
 #include "core/input/reading.hpp"
 #include "core/platform/clock.hpp"
@@ -15,8 +16,9 @@ namespace {
 
 constexpr std::size_t kReadBytes = std::size_t{1} << 16, kLastBytes = 256;
 /// Length of the old lines, if earlier files have to provide them.
-constexpr std::uint64_t kWindowContextBytes = 8 << 20, kRowContextBytes = 1 << 20,
-                        kLongLineBytes = 512;
+constexpr std::uint64_t kWindowContextBytes = 8 << 20;
+/// These lines of a file are never passed over, because they show its columns and their forms.
+constexpr std::uint64_t kFirstLines = 256;
 
 // Programs that rewrite a file write whole blocks; a logger begins with a few lines.
 constexpr std::uint64_t kBlockBytes = 4096;
@@ -66,10 +68,13 @@ void LogReader::begin_table(std::uint64_t old_bytes) {
       std::max(followed_.spec.series.windows() ? kWindowContextBytes : kRowContextBytes,
                rows_recalled(followed_.spec) * kLongLineBytes);
   const std::uint64_t bytes =
-      followed_.is_watched ? std::numeric_limits<std::uint64_t>::max() : context;
-  const auto earlier =
-      files_.earlier_than(*current_, followed_.spec.series.whole_recordings ? 0 : bytes);
-  earlier_.assign(earlier.begin(), earlier.end());
+      followed_.watched ? std::numeric_limits<std::uint64_t>::max() : context;
+  const bool is_series = !followed_.spec.series.whole_recordings;
+  NeededPart part{files_.earlier_than(*current_, is_series ? bytes : 0)};
+  if (followed_.watched && is_series)
+    part = part_to_watch(followed_, std::move(part.earlier), current_->path);
+  earlier_.assign(part.earlier.begin(), part.earlier.end());
+  passed_bytes_ = part.passed_bytes;
   earlier_bytes_.reset();
   old_bytes_ = old_bytes;
   current_->seen = 0;
@@ -264,11 +269,13 @@ std::optional<LogPiece> LogReader::take_piece() {
     const auto line =
         std::string_view(lines_).substr(taken_, lines_.find('\n', taken_) + 1 - taken_);
     const bool heading = is_heading(line);
-    if ((heading || is_old() != piece.is_old) && piece.lines > 0) break;
+    const bool is_passed = is_current_ && current_->seen <= passed_bytes_ && is_old() &&
+                           line_ >= kFirstLines && !heading;
+    if ((heading || is_passed || is_old() != piece.is_old) && piece.lines > 0) break;
     piece.is_old = is_old();
     taken_ += line.size();
     if (++line_ == 1) note_first_line(line);
-    if (skips_ && !heading && line_ > 1) continue;
+    if (is_passed || (skips_ && !heading && line_ > 1)) continue;
     if (piece.lines++ == 0) {
       piece.first_line = line_;
       piece.begins_table = begins_table_ || skips_;

@@ -24,7 +24,8 @@ struct LogPiece {
 /// from one daily file to the next. It never waits.
 ///
 /// A table begins with all old lines of its file, so that the columns and windows of new rows are
-/// those that reading the whole file gives.
+/// those that reading the whole file gives. A watcher's table lacks the rows that are too old to
+/// matter, but has the headings among them.
 class LogReader {
  public:
   explicit LogReader(FollowedPath followed);
@@ -71,6 +72,7 @@ class LogReader {
   std::optional<LogFile> current_;  // `seen` is the place to read next
   std::optional<HeldFile> held_;
   std::uint64_t old_bytes_ = 0, old_lines_ = 0;  // either of them marks the old part
+  std::uint64_t passed_bytes_ = 0;               // see NeededPart
   std::string last_bytes_;                       // those before the place to read next
   std::string truncated_end_;                    // the same before the file was last truncated
 

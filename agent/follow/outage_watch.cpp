@@ -52,13 +52,12 @@ void OutageWatch::add_sample(const std::string& group, std::int64_t ms) {
 }
 
 void OutageWatch::note_rest(std::int64_t ms, Duration pause) {
-  constexpr std::int64_t kDays = 35;
   const std::int64_t today = ms / kMsPerDay;
   const auto [rest, is_new_day] = rests_.try_emplace(today, pause);
   rest->second = std::max(rest->second, pause);
   if (is_new_day)
     std::erase_if(rests_, [today](const auto& one) {
-      return one.first <= today - kDays || one.first > today + kDays;
+      return one.first <= today - kRestDays || one.first > today + kRestDays;
     });
 }
 

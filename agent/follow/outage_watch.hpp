@@ -17,6 +17,9 @@ enum class Outage { None, UnusableRows, UnreadableRows, NoNewRows };
 /// Notices that a followed log no longer gives predictions. It reads no clock.
 class OutageWatch {
  public:
+  /// The rests of so many days count.
+  static constexpr std::int64_t kRestDays = 35;
+
   /// `rows_per_sample` rows in succession may give no sample, even if all is well.
   void begin(Instant now, std::size_t rows_per_sample);
   /// Lets the log pause for half as long again as it has on three days of its last five weeks, so

@@ -10,17 +10,21 @@ namespace signet {
 Result<std::string> LineSplitter::add(std::string_view bytes) {
   std::string text, lines;
   if (auto decoded = decoder_.append(view_bytes(bytes), text); !decoded) return decoded.error();
-  for (const char c : text) {
-    if (c == '\0' || (std::exchange(after_return_, c == '\r') && c == '\n')) continue;
-    if (c == '\n' || c == '\r') {
-      lines.append(too_long_ ? std::string_view() : line_).push_back('\n');
-      line_.clear();
-      too_long_ = false;
-    } else if (line_.size() < kLineBytesMax) {
-      line_ += c;
-    } else if (!std::exchange(too_long_, true)) {
-      ++dropped_;
-    }
+  lines.reserve(line_.size() + text.size());
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view::iterator end =
+        std::ranges::find_if(rest, [](char c) { return c == '\n' || c == '\r' || c == '\0'; });
+    const auto length = static_cast<std::size_t>(end - rest.begin());
+    const std::size_t room = kLineBytesMax - line_.size();
+    line_ += rest.substr(0, std::min(length, room));
+    if (length > room && !std::exchange(too_long_, true)) ++dropped_;
+    after_return_ = after_return_ && length == 0;
+    if (end == rest.end()) break;
+    rest.remove_prefix(length + 1);
+    if (*end == '\0' || (std::exchange(after_return_, *end == '\r') && *end == '\n')) continue;
+    lines.append(too_long_ ? std::string_view() : line_).push_back('\n');
+    line_.clear();
+    too_long_ = false;
   }
   return lines;
 }

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "core/input/periods/log_times.hpp"
 #include "core/platform/files/data_files.hpp"
 #include "tests/core/platform/temporary_folder.hpp"
 #include "tests/support/catch.hpp"
@@ -30,11 +31,13 @@ struct Log {
   void rename(const std::string& from, const std::string& to) const {
     std::filesystem::rename(folder / from, folder / to);
   }
-  void follow(const std::string& name) {
+  void follow(const std::string& name, std::optional<WatchedRows> watched = {}) {
     DataSpec spec;
     spec.format = "csv";
-    reader.emplace(FollowedPath{folder / name, spec, machine_files(),
-                                [this](const std::string& text) { warnings += text + "\n"; }});
+    FollowedPath followed{folder / name, spec, machine_files(),
+                          [this](const std::string& text) { warnings += text + "\n"; }};
+    if (watched) followed.watched = [watched] { return *watched; };
+    reader.emplace(std::move(followed));
   }
   /// All pieces: old ones in brackets, and "|" where a table begins.
   std::string read() {
@@ -216,6 +219,75 @@ TEST_CASE("a followed log in UTF-16 without a mark needs its encoding", "[agent]
   log.reader->rewind(spec);
   log.append("log.csv", "3\0,\0"s + "4\0\n\0"s);
   CHECK(log.read() == "|[a,ü\n1,2\n]3,4\n");
+}
+
+constexpr std::int64_t kNewYearMs = 1'767'225'600'000;  // 2026-01-01
+const char* const kHeader = "time,flow,bar\n";
+
+/// One row every two minutes on the days from `first` up to `end`, counted from 2026-01-01.
+std::string rows_of_days(int first, int end) {
+  const WrittenTime new_year{.day = kNewYearMs / kMsPerDay, .has_date = true, .has_clock = true};
+  std::string rows;
+  for (std::int64_t ms = first * kMsPerDay; ms < end * kMsPerDay; ms += 120'000)
+    rows += log_time_text(log_time(time_after(new_year, ms))) + ",20.123456789,3.123456789\n";
+  return rows;
+}
+
+/// True if the text has all rows of these days.
+bool has_days(const std::string& text, int first, int end) {
+  return text.contains(rows_of_days(first, end));
+}
+
+std::string read_as_watcher(Log& log, const std::string& path, WatchedRows watched) {
+  log.follow(path, watched);
+  std::string text = log.read();
+  std::erase_if(text, [](char c) { return c == '[' || c == ']' || c == '|'; });
+  return text;
+}
+
+TEST_CASE("a watcher passes over the rows that are too old to matter", "[agent][follow]") {
+  Log log;
+  const std::string earlier = kHeader + rows_of_days(0, 100);
+  const std::string later = rows_of_days(100, 400);
+  const auto scored = [](int day) { return WatchedRows{kNewYearMs + day * kMsPerDay}; };
+
+  SECTION("it keeps the first rows, and five weeks with the rows that these depend on") {
+    log.write("log.csv", earlier + later);
+    const std::string text =
+        read_as_watcher(log, "log.csv", GENERATE_COPY(WatchedRows(), scored(399)));
+    CHECK(text.starts_with(earlier.substr(0, 1000)));
+    CHECK(has_days(text, 340, 400));
+    CHECK(text.size() < later.size() / 3);
+    log.append("log.csv", "2027-02-05 00:00,1,2\n");
+    CHECK(log.read() == "2027-02-05 00:00,1,2\n");
+  }
+  SECTION("it reads the rows that it has not scored") {
+    log.write("log.csv", earlier + later);
+    CHECK(has_days(read_as_watcher(log, "log.csv", scored(250)), 190, 400));
+  }
+  SECTION("it reads enough rows to find a dead column") {
+    log.write("log.csv", earlier + later);
+    CHECK(has_days(read_as_watcher(log, "log.csv", {.silence_rows = 100'000}), 0, 400));
+  }
+  SECTION("it keeps a header that has changed") {
+    log.write("log.csv", earlier + "time,bar,flow\n" + later);
+    const std::string text = read_as_watcher(log, "log.csv", scored(399));
+    CHECK(text.contains("\ntime,bar,flow\n"));
+    CHECK(text.size() < later.size() / 3);
+  }
+  SECTION("it reads all that follows a clock that was set back") {
+    log.write("log.csv", earlier + rows_of_days(-150, 0) + rows_of_days(300, 400));
+    CHECK(has_days(read_as_watcher(log, "log.csv", scored(399)), -150, 0));
+  }
+  SECTION("it leaves out whole files") {
+    for (int part = 0; part < 8; ++part)
+      log.write("log-" + std::to_string(part) + ".csv",
+                kHeader + rows_of_days(50 * part, 50 * part + 50));
+    const std::string text = read_as_watcher(log, "", scored(399));
+    CHECK(text.starts_with(kHeader + rows_of_days(300, 350)));
+    CHECK(has_days(text, 350, 400));
+  }
+  CHECK(log.warnings.empty());
 }
 
 TEST_CASE("a heading has no values", "[agent][follow]") {
