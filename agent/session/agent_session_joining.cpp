@@ -360,7 +360,7 @@ void AgentSession::on(Instant now, const DataChanged& event) {
   summary_ = event.summary;
   if (!joining_.joined() || loading_ != Loading::Done || job_->privacy.enabled()) return;
   send_hello(now);
-  joining_.expect_echo(begun_);
+  if (begun_) joining_.expect_echo();
 }
 
 void AgentSession::on(Instant now, const DataFailed& event) {

@@ -29,7 +29,7 @@ constexpr Duration kDeniedFor = std::chrono::minutes(1);
 }  // namespace
 
 Status Joining::announce(const Job& job, const DataSummary& summary, Hello& hello) {
-  announced_ = true;
+  change(State::Welcomed, State::Announced);
   return disclosure_.fill(job, summary, hello);
 }
 
@@ -41,7 +41,7 @@ void Joining::send_hello(Instant now, Hello hello) {
   hello.job_digests = identity_.jobs->digests();
   hello.has_offers = has_offers_;
   // A relay may keep a connection open that no longer leads anywhere.
-  if (!joined_ && now >= leaves_at_) {
+  if (!joined() && now >= leaves_at_) {
     out_.add(Reconnect{});
     leaves_at_ = kNever;
     answer_wait_ = next_wait(answer_wait_, kAnswerLongest);
@@ -51,16 +51,15 @@ void Joining::send_hello(Instant now, Hello hello) {
   idle_heartbeats_ = 0;
   retry_at_ = kNever;
   const bool answered = !std::exchange(hello_open_, true);
-  no_run_ = no_run_ && answered;
+  if (!answered) change(State::NoRun, State::Asking);
   warn_if_overdue(answered && !waiting_reason_.empty());
   postpone_hello(now);
   hello_wait_ = next_wait(hello_wait_, kHelloLongest);
 }
 
 void Joining::warn_if_overdue(bool refused) {
-  const bool expects_welcome = !joined_ && !no_run_ && !is_denied_;
   const Duration patience = (idle_pace_.is_far() ? 2 : 10) * kHelloFirst;
-  const bool is_overdue = expects_welcome && hello_wait_ > patience;
+  const bool is_overdue = state_ == State::Asking && hello_wait_ > patience;
   const bool has_same_reason = std::exchange(overdue_reason_, waiting_reason_) == waiting_reason_;
   if (!is_overdue || !has_same_reason) overdue_hellos_ = 0;
   // The coordinator may be a laptop that is off for days, so only powers of two are logged.
@@ -85,7 +84,7 @@ void Joining::connect(Instant now, bool is_far) {
   idle_pace_.lose_connection(now);
   idle_pace_.set_far(is_far);
   leaves_at_ = kNever;
-  is_denied_ = false;
+  change(State::Denied, State::Asking);
 }
 
 const std::string* Joining::job_of(const Welcome& welcome) {
@@ -98,15 +97,15 @@ const std::string* Joining::job_of(const Welcome& welcome) {
 
 bool Joining::accept(const Welcome& welcome) {
   disclosure_ = Disclosure(welcome);
-  if (std::exchange(joined_, true)) return false;
-  no_run_ = false;
+  if (joined()) return false;
+  state_ = State::Welcomed;
   hello_wait_ = kHelloFirst;
   name_taken_ = denied_ = {};
   return true;
 }
 
 void Joining::leave() {
-  joined_ = announced_ = echo_ = false;
+  if (joined()) state_ = State::Asking;
   hello_wait_ = kHelloFirst;
 }
 
@@ -117,7 +116,8 @@ void Joining::reconnect(const std::string& why) {
 }
 
 void Joining::stay_out(Instant now, DeclinedJob& declined) {
-  hello_open_ = no_run_ = false;
+  change(State::NoRun, State::Asking);
+  hello_open_ = false;
   waiting_reason_.clear();
   if (!idle_pace_.is_far()) {
     next_hello_ = now + out_.jittered(declined.take_hello_wait());
@@ -130,15 +130,15 @@ void Joining::stay_out(Instant now, DeclinedJob& declined) {
 
 void Joining::wait_for_run(Instant now, Duration silence_allowed) {
   // A repeated answer must not postpone the heartbeat.
-  if (joined_ || (no_run_ && is_idle())) return;
+  if (joined() || (waits_for_run() && is_idle())) return;
   retry_at_ = kNever;
   idle_pace_.begin(now, silence_allowed);
   // The first heartbeat follows soon: the refusal may have been the late answer to a vote.
-  if (no_run_) next_hello_ = now + IdlePace::kNear;
+  if (waits_for_run()) next_hello_ = now + IdlePace::kNear;
   hello_wait_ = kHelloFirst;
   hello_open_ = false;
   waiting_reason_.clear();
-  if (!std::exchange(no_run_, true))
+  if (std::exchange(state_, State::NoRun) != State::NoRun)
     out_.note(NoteLevel::Info, "waiting for the coordinator to start a run");
 }
 
@@ -156,7 +156,7 @@ bool Joining::send_idle_heartbeat(Instant now) {
 
 bool Joining::name_taken(Instant now, const std::string& why) {
   waiting_reason_ = why;
-  joined_ = no_run_ = false;
+  state_ = State::Asking;
   // After a pause, the coordinator answers all repeated hellos at once; they count as one.
   if (!std::exchange(hello_open_, false)) return false;
   out_.note(NoteLevel::Warning, why);
@@ -165,8 +165,7 @@ bool Joining::name_taken(Instant now, const std::string& why) {
 }
 
 bool Joining::key_denied(Instant now) {
-  is_denied_ = true;
-  no_run_ = false;
+  state_ = State::Denied;
   denied_.add(now);
   return !identity_.stays &&
          denied_.reached(idle_pace_.is_far() ? kFarDeniedMax : kDeniedMax, now - kDeniedFor);

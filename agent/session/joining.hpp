@@ -36,9 +36,9 @@ class Joining {
         next_hello_(now) {}
 
   bool needs_privacy() const { return identity_.needs_privacy; }
-  bool joined() const { return joined_; }
+  bool joined() const { return state_ >= State::Welcomed; }
   /// True if the summary of the data was sent since joining.
-  bool announced() const { return announced_; }
+  bool announced() const { return state_ >= State::Announced; }
   Instant next_hello() const { return next_hello_; }
   /// The name that batches depend on: that of the identity, or of the welcome.
   const std::string& name() const { return name_; }
@@ -48,7 +48,7 @@ class Joining {
   Status announce(const Job& job, const DataSummary& summary, Hello& hello);
   /// Adds the answer to a job with open sizes.
   void announce(const DataSizes& sizes, Hello& hello) {
-    announced_ = true;
+    change(State::Welcomed, State::Announced);
     hello.sizes = sizes;
   }
   /// Adds the identity, sends `hello`, and plans the next one.
@@ -66,8 +66,8 @@ class Joining {
   /// Returns true for the first welcome since leave().
   bool accept(const Welcome& welcome);
   /// The welcome that answers a mere report of new data changes nothing.
-  void expect_echo(bool echo) { echo_ = echo; }
-  bool take_echo() { return std::exchange(echo_, false); }
+  void expect_echo() { change(State::Announced, State::AwaitsEcho); }
+  bool take_echo() { return change(State::AwaitsEcho, State::Announced); }
 
   /// Returns to the state before the welcome.
   void leave();
@@ -80,9 +80,9 @@ class Joining {
   void wait_for_run(Instant now, Duration silence_allowed);
   IdlePace& idle_pace() { return idle_pace_; }
   void lose_connection(Instant now) { idle_pace_.lose_connection(now); }
-  bool waits_for_run() const { return no_run_; }
+  bool waits_for_run() const { return state_ == State::NoRun; }
   /// True if that was the answer to the last hello, or if a far board stays out of the run.
-  bool is_idle() const { return (no_run_ || retry_at_ != kNever) && !hello_open_; }
+  bool is_idle() const { return (waits_for_run() || retry_at_ != kNever) && !hello_open_; }
   /// Replaces most hellos of an idle agent by heartbeats, which are shorter and get no answer.
   /// Returns false if a hello is due.
   bool send_idle_heartbeat(Instant now);
@@ -90,10 +90,26 @@ class Joining {
   bool name_taken(Instant now, const std::string& why);
   bool key_denied(Instant now);
   /// True if the key was denied since the last connection.
-  bool is_denied() const { return is_denied_; }
+  bool is_denied() const { return state_ == State::Denied; }
   unsigned denials() const { return denied_.count; }
 
  private:
+  enum class State {
+    Asking,      ///< for a welcome
+    NoRun,       ///< the last answer was that the coordinator has no run
+    Denied,      ///< the coordinator has rejected the key since the last connection
+    Welcomed,    ///< the board has joined, in this and the following states
+    Announced,   ///< it has sent the summary of its data
+    AwaitsEcho,  ///< it has sent a newer summary during the rounds
+  };
+
+  /// Does nothing in another state than `from`, and then returns false.
+  bool change(State from, State to) {
+    if (state_ != from) return false;
+    state_ = to;
+    return true;
+  }
+
   static constexpr Duration kHelloFirst = std::chrono::milliseconds(200);
   static constexpr Duration kAnswerFirst = std::chrono::minutes(1);
   /// Refusals of one kind since the last welcome.
@@ -112,11 +128,10 @@ class Joining {
   Identity identity_;
   std::string name_;
   Disclosure disclosure_;
-  bool joined_ = false, announced_ = false, echo_ = false;
+  State state_ = State::Asking;
   bool hello_open_ = false;       // the last hello was not answered yet
-  bool no_run_ = false;           // the last answer was that the coordinator has no run
   unsigned idle_heartbeats_ = 0;  // since the last hello
-  bool has_offers_ = false, is_denied_ = false;
+  bool has_offers_ = false;
   Instant retry_at_ = kNever;  // of the declined job, while a far board stays out quietly
   IdlePace idle_pace_;
   Instant next_hello_;
