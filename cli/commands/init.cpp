@@ -108,7 +108,7 @@ void add_init_command(CommandLine& line) {
   InitCommand& into = options->command;
   Command command(line, "init", "Generate a job file from tables, sounds or photos.");
   command.required("data", into.data, "DATA",
-                   "A table, a file pattern or a folder. The folder may hold tables, sounds or "
+                   "A table, a file pattern or a folder. The folder may have tables, sounds or "
                    "photos, or one file or subfolder per board");
   command.option("--label", into.label, "COLUMN",
                  "Train a classifier on the labels in this column");
@@ -145,7 +145,7 @@ void add_init_command(CommandLine& line) {
                    "Column that names the sensor in a table with one line per reading; may be "
                    "repeated");
   command.option("--value-column", into.value_column, "COLUMN",
-                 "Column that holds the value in a table with one line per reading");
+                 "Column with the value in a table with one line per reading");
   command.option("--time-from", into.time_from, "TEXT",
                  "Build each row's time from columns, as in '{date} {hour}:00'");
   command.option("--encoding", into.encoding, "NAME",

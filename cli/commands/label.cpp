@@ -138,10 +138,9 @@ Action label_action(const MarkOptions& options, std::string& errors) {
                 "a mark needs FROM, TO and CLASS; put each time in quotes, as in "
                 "'2026-03-04 14:05' '2026-03-04 14:40' clog");
   words.resize(3);
+  const auto change = imports ? import_marks : make_mark;
   return Call(
-      lists     ? list_marks
-      : imports ? import_marks
-                : make_mark,
+      lists ? list_marks : change,
       LabelCommand{asked,
                    {std::string(trimmed(options.board)), words[0], words[1], words[2],
                     options.group.value_or(""), options.job.value_or(""), options.withdraws},

@@ -46,7 +46,7 @@ void add_usual_options(Command& command, SimulateArguments& raw) {
                  "Save the model to FILE, which must end in .safetensors or .onnx; with .onnx, a "
                  ".safetensors file is saved too");
   command.flag("--compare", into.compare,
-               "Compare with baselines: the trivial answer (the best prediction without a model), "
+               "Compare with the trivial answer (the best prediction without a model), "
                "training on each board alone, and training with Adam on the pooled data");
   command.option("--plot", into.plot_path, "FILE", kPlotHelp);
   command.option(
@@ -79,15 +79,15 @@ void add_research_options(Command& command, SimulateArguments& raw) {
       "How to split the samples among boards: equal (the default), dirichlet:ALPHA (a smaller "
       "ALPHA gives a more uneven mix of classes) or classes:COUNT (COUNT classes per board)");
   command.option("--method", raw.command.method, "NAME",
-                 "Training method: vote, or one of the baselines " + config::join(method_names()) +
+                 "Training method: vote, or for comparison one of " + config::join(method_names()) +
                      "; default: vote");
   command.option("--rate", raw.rate, "X",
                  "Learning rate; overrides the job's rate.controller and rate.value. If --method "
-                 "is a baseline, overrides its default rate");
+                 "is not vote, overrides its default rate");
   command.option("--schedule", raw.schedule, "NAME",
                  "Schedule for --rate: constant, cosine or inverse_sqrt");
   command.option("--momentum", raw.momentum, "X",
-                 "Momentum; overrides the job's training.momentum. If --method is a baseline, "
+                 "Momentum; overrides the job's training.momentum. If --method is not vote, "
                  "overrides its default momentum");
   command.option("--local-steps", raw.local_steps, "H",
                  "Local training steps per round; default: 10. Only for --method fedavg, fedavgm, "

@@ -52,7 +52,7 @@ class SingleRun final : public RunSource {
     over_ = true;
     if (!service_.models().boards_fetch(steady_now())) return {};
     auto saved = read_saved_run(state_path(run_.config, run_.job), LockedBy::Reader);
-    if (saved && !saved->status.judged.good) return {};
+    if (saved && !has_useful_model(saved->status)) return {};
     auto model = saved ? offer_of(*saved) : saved.error();
     if (!model) {
       log_warning("cannot offer the model to the boards: {}", model.error().message);

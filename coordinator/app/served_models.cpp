@@ -68,7 +68,7 @@ Result<RunAttendance> attendance_in(const SavedRun& run, std::uint64_t number,
   attendance.run.losses = losses_of(run.status, *job, models.deployments().history(run.status.job));
   attendance.run.compares_losses = run.status.quality.boards == 0 && !job->privacy.enabled() &&
                                    !takes_labels_from_periods(job->data);
-  attendance.run.is_useful = run.status.judged.good;
+  attendance.run.is_useful = has_useful_model(run.status);
   for (const AgentAnswer& agent : run.agents) {
     const bool is_in = run.participants.contains(agent.name);
     BoardFindings found = agent.findings;
@@ -101,7 +101,7 @@ void restore_references(const RunFolders& folders, const std::string& name, Mode
   for (const SavedOffer& one : models.deployments().record().offers)
     if (!job.has_trained() && one.offer.job == name && one.boards.empty()) first = one.number();
   if (first != 0) read_figures(folders, name, first, true, models);
-  for (const Reference& reference : {job.reference, job.other.value_or(Reference())}) {
+  for (const Reference& reference : {job.reference, job.spare_reference.value_or(Reference())}) {
     if (reference.run == 0 || folders.state_file(reference.run).empty()) continue;
     if (reference.is_unread) read_figures(folders, name, reference.run, false, models);
     if (const std::uint64_t settings = settings_digest(folders, reference.run); settings != 0)
@@ -127,7 +127,7 @@ Status judge_run(const RunFolders& folders, std::uint64_t number, ModelServer& m
   const auto run = folders.read(number);
   const auto attendance = run ? attendance_in(*run, number, folders, models) : run.error();
   if (!attendance) return attendance.error();
-  if (!run->status.judged.good) {
+  if (!has_useful_model(run->status)) {
     log_info(
         "the model of run {} is not offered to the boards, because the run did not finish with a "
         "useful model; the boards keep their current models",

@@ -86,7 +86,7 @@ bool loses_to_trivial(const BoardModel& model, const JobHistory& job, const std:
     return run.run == run_number(model.run_name) && run.part_of(board).loses_to_trivial;
   };
   return model.loses_to_trivial.value_or(loses_in(job.reference) ||
-                                         (job.other && loses_in(*job.other)));
+                                         (job.spare_reference && loses_in(*job.spare_reference)));
 }
 
 ModelAnswer in_use(const BoardModel& model) {

@@ -192,6 +192,10 @@ StandingAnswer own_standing(const StatusAnswer& status) {
   return {.standing = Standing::Good, .good = true};
 }
 
+bool has_useful_model(const StatusAnswer& status) {
+  return own_standing(status).standing == Standing::Good;
+}
+
 StandingAnswer standing_in(const JobHistory& job, std::uint64_t number, RunStatus state) {
   const JudgedRun* run = job.find(number);
   if (run == nullptr || state < RunStatus::Done) return {};

@@ -77,6 +77,9 @@ struct RunResult {
 /// The oldest first.
 using SharedRuns = std::shared_ptr<const std::vector<RunResult>>;
 
+/// True if the run has ended with a model that may be offered. It is only *good* once that model is
+/// neither withheld nor declined.
+bool has_useful_model(const StatusAnswer& status);
 /// The standing of a run by its own result. That is all there is to it outside of `serve`, where
 /// the job's history has the last word.
 StandingAnswer own_standing(const StatusAnswer& status);

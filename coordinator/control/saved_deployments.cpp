@@ -92,7 +92,7 @@ void each_field(Is<JobHistory> auto& h, auto&& visit) {
   visit.later("former_boards", h.former);
   visit.later("odd_boards", h.odd_boards);
   visit.later("reference", h.reference);
-  visit.if_any("other_reference", h.other);
+  visit.if_any("other_reference", h.spare_reference);
   visit("deployed", h.deployed);
   visit("last_offer", h.last_offer);
 }

@@ -114,7 +114,7 @@ class Writer {
     else
       run->declined_by.insert(std::ranges::upper_bound(run->declined_by, event.board), event.board);
     // Once another run is offered, a review is final.
-    if (run->standing != Standing::InReview && job_.other && run->number == job_.deployed)
+    if (run->standing != Standing::InReview && job_.spare_reference && run->number == job_.deployed)
       judge(*run);
   }
 
@@ -126,7 +126,7 @@ class Writer {
   void operator()(const OfferMade& event) { job_.last_offer = event.id; }
 
   void operator()(const RunDeleted& event) {
-    if (event.number == job_.deployed) job_.other.reset();
+    if (event.number == job_.deployed) job_.spare_reference.reset();
     std::erase_if(job_.runs, [&event](const JudgedRun& one) { return one.number == event.number; });
   }
 
@@ -178,7 +178,7 @@ class Writer {
 
   void for_references(const auto& change) {
     change(job_.reference);
-    if (job_.other) change(*job_.other);
+    if (job_.spare_reference) change(*job_.spare_reference);
   }
 
   /// A board that was lost during a run joins the job only before its first good run, when there
@@ -271,15 +271,15 @@ class Writer {
     JudgedRun& run = *entry(reference.run);
     run = {run.number, run.time, has_review ? Standing::InReview : Standing::Good};
     job_.deployed = run.number;
-    job_.other.reset();
-    (has_review ? job_.other.emplace() : job_.reference) = std::move(reference);
+    job_.spare_reference.reset();
+    (has_review ? job_.spare_reference.emplace() : job_.reference) = std::move(reference);
   }
 
   void judge(JudgedRun& run) {
     const bool was_reference = run.standing == Standing::Good;
     run.standing = result_of_review(run);
-    if (job_.other && was_reference != (run.standing == Standing::Good))
-      std::swap(job_.reference, *job_.other);
+    if (job_.spare_reference && was_reference != (run.standing == Standing::Good))
+      std::swap(job_.reference, *job_.spare_reference);
   }
 
   JobHistory& job_;
@@ -322,7 +322,8 @@ Standing JobHistory::standing_of(std::uint64_t number) const {
 }
 
 const Reference& JobHistory::expected_reference() const {
-  return other && standing_of(deployed) == Standing::InReview ? *other : reference;
+  return spare_reference && standing_of(deployed) == Standing::InReview ? *spare_reference
+                                                                        : reference;
 }
 
 JudgedRun JobHistory::good_run() const {

@@ -145,8 +145,9 @@ struct JobHistory {
   /// compare a model on those data, so they get one only if they have none, or by name.
   std::set<std::string> odd_boards = {};
   Reference reference = {};
-  /// The reference if the review of the `deployed` run ends otherwise, as late boards may make it.
-  std::optional<Reference> other = {};
+  /// It changes places with `reference` whenever the `deployed` run becomes good or ceases to be,
+  /// as the end of its review and late boards may make it.
+  std::optional<Reference> spare_reference = {};
   std::uint64_t deployed = 0;    ///< the run that was last offered to all boards
   std::uint64_t last_offer = 0;  ///< no offer of this job had a larger id
 

@@ -1,7 +1,7 @@
 # The page that shows the fleet and its runs in a browser, and its server. Its files are compiled into the program.
 set(signet_page_folder ${CMAKE_CURRENT_SOURCE_DIR})
 set(signet_page_sources ${signet_page_folder}/web/index.html ${signet_page_folder}/web/page.css)
-foreach(script alarms boards chart contact copy data dom fleet health job models page readings results runs standing upgrades words)  # made from web/src by ./dev page
+foreach(script alarms board_results boards chart contact copy data dom fleet health job models page readings results runs upgrades words)  # made from web/src by ./dev page
   list(APPEND signet_page_sources ${signet_page_folder}/web/built/${script}.js)
 endforeach()
 set(signet_page_code ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)

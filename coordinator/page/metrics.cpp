@@ -190,7 +190,7 @@ void write_fleet(MetricsWriter& out, const PageSnapshot& snapshot) {
                "Mean absolute error of the board's recent forecasts.",
                [](const M& m) { return m.live_error; });
   write_models(out, snapshot, "board_model_live_trivial_error",
-               "Mean absolute error of a trivial baseline, for comparison with the board's recent "
+               "Mean absolute error of the trivial answer, for comparison with the board's recent "
                "forecasts.",
                [](const M& m) { return m.live_trivial_error; });
 }
@@ -251,7 +251,7 @@ void write_jobs(MetricsWriter& out, const PageSnapshot& snapshot) {
   out.begin("job_last_run_good", "gauge",
             "1 if the job's last run succeeded; 0 if it failed, was withheld or declined, or its "
             "model did not "
-            "clearly beat a trivial baseline.");
+            "clearly beat the trivial answer.");
   for (const auto& [job, run] : last)
     if (run->judged.standing != Standing::NothingToLearn)
       out.value(run->judged.good ? 1.0 : 0.0, {{"training", job}});

@@ -29,7 +29,7 @@ std::vector<DataKey> make_keys() {
                     {"\"\" or a column's name of at most 256 bytes",
                      [](std::string_view text) { return text.size() <= 256; }}},
        .formats = {"csv"},
-       .help = "Column that holds the label, if there are classes.",
+       .help = "Column with the label, if there are classes.",
        .example = R"("species")",
        .written = Always},
       {.path = "data.targets",
@@ -169,7 +169,7 @@ std::vector<DataKey> make_keys() {
                      .single = Texts::Single::Written,
                      .count_max = 2},
        .formats = {"csv"},
-       .help = "Column that holds each row's timestamp, or two columns that hold the date and the "
+       .help = "Column with each row's timestamp, or two columns with the date and the "
                "time of day. By default, the columns are detected from their contents.",
        .example = R"("timestamp")"},
       // Other formats than csv ignore this key, and jobs that have it there must stay valid.
@@ -226,7 +226,7 @@ std::vector<DataKey> make_keys() {
        .type = Text{&TableSpec::value_column},
        .formats = {"csv"},
        .since = 2,
-       .help = "Column that holds the measured value in a table with one line per reading. By "
+       .help = "Column with the measured value in a table with one line per reading. By "
                "default, a column with a common name such as value or state is used.",
        .example = R"("measured")"},
 
@@ -248,7 +248,7 @@ std::vector<DataKey> make_keys() {
        .changes_inputs = true,
        .help = "Weight the means of data.interval, or of a forecast's data.row_interval, by time, "
                "and follow the log's clock. Forecasts also fill gaps that recur. With \"states\", "
-               "a reading of a long table holds until the next one, while any sensor reports.",
+               "a reading of a long table lasts until the next one, while any sensor reports.",
        .example = R"("yes")"},
       {.path = "data.known_file",
        .type = Text{&SeriesSpec::known_file,

@@ -123,7 +123,8 @@ void AlarmTally::judge(Alarm alarm) {
   const bool is_false = has_normal && !has_fault;
   counts_.alarms += has_event || is_false ? 1 : 0;
   counts_.false_alarms += is_false ? 1 : 0;
-  counts_.alarm_list.push_back({std::move(alarm), has_event ? True : is_false ? False : Unknown});
+  const auto without_event = is_false ? False : Unknown;
+  counts_.alarm_list.push_back({std::move(alarm), has_event ? True : without_event});
 }
 
 AlarmCounts AlarmTally::finish() && {

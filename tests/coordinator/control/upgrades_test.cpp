@@ -97,7 +97,7 @@ TEST_CASE("version 2 gets the last run that was good as its reference", "[upgrad
     INFO(one.first << ", " << one.second << " " << one.review);
     const JobHistory job = read_whole(file).jobs.at("room");
     CHECK(job.reference.run == one.reference);
-    CHECK(job.other.value_or(Reference()).run == one.other);
+    CHECK(job.spare_reference.value_or(Reference()).run == one.other);
     CHECK(job.standing_of(7) == one.standing);
     CHECK(std::to_string(job.deployed) == one.second);
   }

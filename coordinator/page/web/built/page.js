@@ -10,7 +10,7 @@ import { showAttention } from "./health.js";
 import { showBoardModels } from "./models.js";
 import { sharedMark, showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
-import { standings } from "./standing.js";
+import { boardResults } from "./board_results.js";
 import { bytes, capital, count, number, percent, progress, runState, signet, time, wrongIn1000, wrongOf } from "./words.js";
 const views = ["fleet", "alarms", "run", "runs", "board"];
 const every = 2000;
@@ -161,7 +161,7 @@ function runName({ status, earlier }) {
     return status.serving || earlier ? `Run ${status.id}: ${status.job}` : status.job;
 }
 function showRun(shown) {
-    const boards = standings(shown);
+    const boards = boardResults(shown);
     byId("earlier").hidden = !shown.earlier || shown.users > 0;
     byId("boards-section").hidden = boards.length === 0;
     showAttention(shown);
@@ -219,7 +219,7 @@ function show() {
         showTitle(name, known && [known.states[0].mood, known.states[0].text]);
         showBoardModels(run, known);
         byId("no-board").hidden = fleetBoard !== undefined;
-        showBoard(status.job === "" ? "" : runName(run), standings(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
+        showBoard(status.job === "" ? "" : runName(run), boardResults(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
     }
     else if (view === "run") {
         const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : undefined;

@@ -1,6 +1,6 @@
 import { scoreOf, type Board, type Mood, type Strip } from "./data.js";
 import { boardAddress, byId, join, link, make, setText, setWord, showFacts, table, tableRow, update } from "./dom.js";
-import type { Standing } from "./standing.js";
+import type { BoardResult } from "./board_results.js";
 import { count, figure, measured, number, percent, result, time, type Wrong } from "./words.js";
 
 /** So many boards are listed at first; more than this also have a map. */
@@ -15,23 +15,23 @@ const find = byId("find") as HTMLInputElement;
 /** The view of a board is that of the current run, so an earlier run has no links to it. */
 let hasLinks = true;
 let listsAll = false;
-let shown: Standing[] = [];
+let shown: BoardResult[] = [];
 
 /** A board that works is only green if its result is good, too. */
-function stateMood({ state, mood }: Standing): string {
+function stateMood({ state, mood }: BoardResult): string {
   return state.mood === "good" ? mood : state.mood;
 }
 
-function stateText({ state }: Standing): string {
+function stateText({ state }: BoardResult): string {
   return signs[state.mood] + state.text;
 }
 
-function votesCell({ votes, agreement }: Standing): HTMLElement {
+function votesCell({ votes, agreement }: BoardResult): HTMLElement {
   return join("td", "figure", votes.toLocaleString("en"), make("span", "agrees note", agreement === null ? "" : `${percent(agreement)} agree`));
 }
 
 /** A column is left out if no board has a figure for it. A board's remarks have a row of their own. */
-function boardTable(boards: Standing[]): HTMLElement {
+function boardTable(boards: BoardResult[]): HTMLElement {
   const measure = shown.map((board) => measured(board, board.targets, board.wrong)).find((score) => score !== null)?.name;
   const hasVotes = shown.some(({ votes }) => votes > 0);
   const rows = boards.flatMap((board) => {
@@ -45,7 +45,7 @@ function boardTable(boards: Standing[]): HTMLElement {
   return table(["board", "state", ...(measure === undefined ? [] : [measure]), ...(hasVotes ? ["votes"] : [])], rows);
 }
 
-function cell({ name, state, mood }: Standing): HTMLElement {
+function cell({ name, state, mood }: BoardResult): HTMLElement {
   // The list and the search are for the keyboard.
   return Object.assign(hasLinks ? link(boardAddress(name), "", mood) : make("a", mood), { title: `${name}: ${state.text}`, tabIndex: -1 });
 }
@@ -71,14 +71,14 @@ more.addEventListener("click", () => {
   draw();
 });
 
-export function showBoards(boards: Standing[], isCurrent: boolean): void {
+export function showBoards(boards: BoardResult[], isCurrent: boolean): void {
   hasLinks = isCurrent;
   shown = boards;
   draw();
 }
 
 /** "voting: 998, not connected: 2": how many boards there are of each state. */
-export function summary(boards: Standing[]): string {
+export function summary(boards: BoardResult[]): string {
   const counts = new Map<string, number>();
   for (const { state: { text } } of boards) counts.set(text, (counts.get(text) ?? 0) + 1);
   return [...counts].map(([text, n]) => `${text}: ${n.toLocaleString("en")}`).join(", ");
@@ -128,7 +128,7 @@ function facts(agent: Board["agent"], targets: string[], wrong: Wrong): [string,
 }
 
 /** A board's part in the current run, which `run` names. `details` are null if the coordinator has not answered. */
-export function showBoard(run: string, board: Standing | undefined, details: Board | null): void {
+export function showBoard(run: string, board: BoardResult | undefined, details: Board | null): void {
   setText(byId("board-run"), board === undefined ? "" : run);
   setWord(byId("board-state"), board === undefined ? "" : stateMood(board), board === undefined ? "" : stateText(board));
   setText(byId("board-remark"), board?.remarks.join("; ") ?? "");

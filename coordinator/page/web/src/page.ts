@@ -12,7 +12,7 @@ import { showAttention } from "./health.js";
 import { showBoardModels } from "./models.js";
 import { sharedMark, showResults } from "./results.js";
 import { refreshRuns } from "./runs.js";
-import { standings, type Standing } from "./standing.js";
+import { boardResults, type BoardResult } from "./board_results.js";
 import { bytes, capital, count, number, percent, progress, runState, signet, time, wrongIn1000, wrongOf, type RunMood } from "./words.js";
 
 const views = ["fleet", "alarms", "run", "runs", "board"] as const;
@@ -87,7 +87,7 @@ function showWaiting(shown: Run): void {
   } else say("busy", pace >= 1 || pace === 0 ? `Running, ${number(pace, 3)} rounds per second` : `Running, ${time(1 / pace)} per round`, rule);
 }
 
-function showTakingPart({ status }: Run, all: Standing[]): void {
+function showTakingPart({ status }: Run, all: BoardResult[]): void {
   const why = all.length === 0 ? "No board has connected yet" : summary(all);
   byId("taking-part").hidden = status.state === "starting" || (isOver(status) && all.length === 0);
   if (status.ended !== "") {
@@ -175,7 +175,7 @@ function runName({ status, earlier }: Run): string {
 }
 
 function showRun(shown: Run): void {
-  const boards = standings(shown);
+  const boards = boardResults(shown);
   byId("earlier").hidden = !shown.earlier || shown.users > 0;
   byId("boards-section").hidden = boards.length === 0;
   showAttention(shown);
@@ -235,7 +235,7 @@ function show(): void {
     showTitle(name, known && [known.states[0].mood, known.states[0].text]);
     showBoardModels(run, known);
     byId("no-board").hidden = fleetBoard !== undefined;
-    showBoard(status.job === "" ? "" : runName(run), standings(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
+    showBoard(status.job === "" ? "" : runName(run), boardResults(run).find((one) => one.name === name), board?.agent.name === name ? board : null);
   } else if (view === "run") {
     const done = status.state === "collecting" ? `${String(Math.floor((100 * status.round) / Math.max(1, status.rounds)))} %` : undefined;
     showTitle(runName(run), runState(status), done);

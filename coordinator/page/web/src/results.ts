@@ -1,7 +1,7 @@
 // The result of a run: quality, model file, classes, and data that differ.
 import { hasWorstBoard, isOver, leadsWithAdapted, scoreOf, type ClassResult, type Quality, type Run, type Score, type Status } from "./data.js";
 import { byId, child, command, downloadLink, join, make, setText, showAnswer, showFacts, table, tableRow, update } from "./dom.js";
-import type { Standing } from "./standing.js";
+import type { BoardResult } from "./board_results.js";
 import { capital, count, falseAlarmCount, figure, fileName, findings, measured, number, percent, recallText, result, signet, wrongOf } from "./words.js";
 
 const classesListed = 20;
@@ -49,7 +49,7 @@ function resultModel({ quality: q, state, outcome, round, model, best_model: bes
   return ["done", "stopped"].includes(outcome === "" ? state : outcome) && q.evaluated_round === round ? model : "";
 }
 
-function showQuality(run: Run, boards: Standing[]): void {
+function showQuality(run: Run, boards: BoardResult[]): void {
   const q = run.status.quality;
   const facts: [string, string][] = q.is_of_faults ? findings(q) : [];
   const add = (name: string, score: Score, about = "") => {
@@ -162,7 +162,7 @@ function showDifferences({ status: { differences }, model_use: use }: Run): void
   update(child(byId("differences"), ".table"), [table(["board", "column", "here", "elsewhere"], rows)]);
 }
 
-export function showResults(run: Run, boards: Standing[]): void {
+export function showResults(run: Run, boards: BoardResult[]): void {
   showQuality(run, boards);
   showPrivacy(run.status);
   showModel(run);

@@ -6,7 +6,7 @@ function median(values, better) {
     const known = values.filter((value) => value !== null).sort((a, b) => better * (a - b));
     return known[Math.floor(known.length / 2)] ?? null;
 }
-export function standings(run) {
+export function boardResults(run) {
     const { boards, status } = run;
     const usualAccuracy = median(boards.accuracy, 1);
     const usualLoss = median(boards.loss, -1);

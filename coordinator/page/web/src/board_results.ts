@@ -2,7 +2,7 @@
 import type { Condition, Mood, Run, Score } from "./data.js";
 import { number, wrongOf, type Wrong } from "./words.js";
 
-export interface Standing extends Score {
+export interface BoardResult extends Score {
   name: string;
   state: Condition;
   /** Of a regression. */
@@ -31,7 +31,7 @@ function median(values: (number | null)[], better: 1 | -1): number | null {
 }
 
 /** Those with problems first; among those, the worst result first. */
-export function standings(run: Run): Standing[] {
+export function boardResults(run: Run): BoardResult[] {
   const { boards, status } = run;
   const usualAccuracy = median(boards.accuracy, 1);
   const usualLoss = median(boards.loss, -1);
@@ -39,7 +39,7 @@ export function standings(run: Run): Standing[] {
   const hasTrivial = !status.quality.is_of_network && !status.quality.is_of_faults;
   // Levels are meant to differ.
   const differences = run.model_use === "needs_levels" ? [] : status.differences;
-  const all = boards.name.map((name, i): Standing => {
+  const all = boards.name.map((name, i): BoardResult => {
     const [accuracy, loss] = [boards.accuracy[i] ?? null, boards.loss[i] ?? null];
     const remark = boards.remark[i] ?? "";
     const remarks = remark === "" ? [] : [remark];
@@ -55,7 +55,7 @@ export function standings(run: Run): Standing[] {
     return { name, state, accuracy, loss, mean_error: boards.mean_error[i] ?? null, targets: status.quality.targets, wrong: wrongOf(status.quality), votes: boards.votes[i] ?? 0, agreement: boards.agreement[i] ?? null, isWeak, isPoor, mood, remarks };
   });
   // A remark comes after a state that needs attention, and before all others.
-  const rank = ({ state, remarks }: Standing) => Math.min(order[state.mood], remarks.length > 0 ? 1.5 : Infinity);
-  const score = (one: Standing) => (one.isPoor ? (one.accuracy ?? -(one.loss ?? 0)) : -Number.MAX_VALUE);
+  const rank = ({ state, remarks }: BoardResult) => Math.min(order[state.mood], remarks.length > 0 ? 1.5 : Infinity);
+  const score = (one: BoardResult) => (one.isPoor ? (one.accuracy ?? -(one.loss ?? 0)) : -Number.MAX_VALUE);
   return all.sort((a, b) => rank(a) - rank(b) || score(a) - score(b));
 }
