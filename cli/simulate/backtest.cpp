@@ -52,6 +52,8 @@ struct LogSpan final : RowSink {
   LogTime from;
   std::optional<LogTime> oldest, newest;
   std::uint64_t earlier_rows = 0, later_rows = 0;
+  std::string only_file;                              ///< "" unless each row is a line of one file
+  std::uint64_t last_earlier_line = 0, end_line = 0;  ///< see DataFiles::end_lines; 0: none
   bool is_later = false, has_ambiguous_dates = false;
 
   void cover(const LogTime& time) {
@@ -68,6 +70,8 @@ struct LogSpan final : RowSink {
       has_ambiguous_dates = has_ambiguous_dates || row.time->is_ambiguous();
     }
     if (is_later || is_dated) ++(is_later ? later_rows : earlier_rows);
+    if (!is_later) last_earlier_line = std::max(last_earlier_line, row.line);
+    if (end_line <= last_earlier_line) end_line = row.line > last_earlier_line ? row.line : 0;
     return {};
   }
 };
@@ -77,6 +81,8 @@ Status read_span(const DataSpec& spec, const std::string& path, const DataFiles&
   const Status read = read_part(spec, path, Part::Train, files, [&](const Sources& sources) {
     LogSpan fresh;
     fresh.from = span.from;
+    if (sources.files.size() == 1 && spec.table.interval_ms == 0 && !spec.table.resamples())
+      fresh.only_file = sources.files.front().path;
     span = fresh;
     Reading reading{spec, files, {.answers = false, .wants_times = true}};
     return read_rows(reading, sources, span);
@@ -90,7 +96,7 @@ Status read_span(const DataSpec& spec, const std::string& path, const DataFiles&
                   "name their column in data.time_column, or give test data with --test");
 }
 
-/// Replays a board's log as its watcher would, from the first row on.
+/// Replays a board's log as its watcher would.
 Result<std::vector<AlarmCounts>> replay(TrainedModel model, const BoardPath& log,
                                         const DataFiles& files, AlarmCounting counting) {
   Predictor predictor(std::move(model));
@@ -268,6 +274,8 @@ Result<std::vector<BoardPath>> paths_for_backtest(const SimulateCommand& command
   std::vector<BoardPath> used;
   for (std::size_t i = 0; i < paths.size(); ++i) {
     paths[i].later_rows = spans[i].later_rows;
+    if (!spans[i].only_file.empty() && spans[i].end_line > 0)
+      paths[i].end_lines[spans[i].only_file] = spans[i].end_line;
     // The log of --data is dealt out, and tested with the model of the first board.
     if (paths[i].name.empty()) paths[i].name = paths[i].path;
     if (spans[i].earlier_rows == 0) {

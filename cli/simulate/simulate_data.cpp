@@ -67,8 +67,8 @@ Status check_exists(const char* option, const std::string& path) {
 
 Result<Dataset> load_training(const SimulateCommand& command, const Job& job,
                               const BoardPath& board, bool describes) {
-  auto data =
-      load_dataset(training_data_spec(job), board.path, Part::Train, training_files(command));
+  auto data = load_dataset(training_data_spec(job), board.path, Part::Train,
+                           training_files(command, board));
   if (!data) return data;
   const std::string who = board.name.empty() ? "" : board.name + ": ";
   if (describes) {
@@ -110,9 +110,10 @@ Result<std::optional<T>> read_test(const SimulateCommand& command, const std::st
 
 }  // namespace simulate_data_detail
 
-DataFiles training_files(const SimulateCommand& command) {
+DataFiles training_files(const SimulateCommand& command, const BoardPath& board) {
   DataFiles files = files_in_encoding(command.encoding);
   files.end = command.test_from;
+  files.end_lines = board.end_lines;
   return files;
 }
 
@@ -213,7 +214,7 @@ Result<FleetSizes> measure_fleet(const SimulateCommand& command, const Job& job,
   };
   FleetSizes sizes;
   for (const BoardPath& board : paths) {
-    auto measured = measure(board.path, Part::Train);
+    auto measured = measure_data(job.data, board.path, training_files(command, board), Part::Train);
     if (!measured) return measured.error();
     sizes.boards.push_back(*std::move(measured));
   }

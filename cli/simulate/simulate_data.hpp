@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,13 +17,14 @@ namespace signet {
 /// A file or folder with training data.
 struct BoardPath {
   std::string name, path;
-  std::uint64_t later_rows = 0;  ///< see paths_for_backtest()
+  std::uint64_t later_rows = 0;                         ///< see paths_for_backtest()
+  std::map<std::string, std::uint64_t> end_lines = {};  ///< see DataFiles
 
   bool operator==(const BoardPath&) const = default;
 };
 
 /// The files of this machine, as the training may see them.
-DataFiles training_files(const SimulateCommand& command);
+DataFiles training_files(const SimulateCommand& command, const BoardPath& board = {});
 
 /// The boards in the folder of --boards: each file or folder, except hidden ones and `test`. If
 /// some files have an ending of the format, the other files are left out, with a line in `remarks`.

@@ -52,6 +52,9 @@ struct DataFiles {
   std::map<std::string, std::string> kept_rows = {};
   /// Logs and tables of periods are read as if they ended before this time.
   std::optional<LogTime> end = {};
+  /// By the path of a log: a line from which on all rows are known to be after `end`. It saves
+  /// parsing them.
+  std::map<std::string, std::uint64_t> end_lines = {};
   /// Rows before this time give no samples, but later ones may need them.
   std::optional<LogTime> samples_from = {};
 };

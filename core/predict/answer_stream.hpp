@@ -87,9 +87,11 @@ class AnswerReader : public SampleSink {
     return stream_samples(spec_, sources, files, *this);
   }
 
- private:
+ protected:
   Status add(const std::string& file, std::vector<float> features,
              std::span<const SamplePlace> places) override;
+
+ private:
   void add_history(std::vector<float>&& features, std::span<const SamplePlace> places) override;
   Status add_unreadable(const std::string& /*file*/, const Error& /*problem*/) override {
     return {};

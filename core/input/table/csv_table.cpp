@@ -373,6 +373,9 @@ Result<TableStart> CsvTable::find_start() {
                    .rows_expected = rows_expected_,
                    .is_whole = is_whole_,
                    .is_json = is_json_};
+  if (const auto end = reading_.files.end_lines.find(bytes_.name());
+      end != reading_.files.end_lines.end())
+    end_line_ = end->second;
   repeated_ = reading_.source.repeated;
   if (!repeated_.file.empty())
     reading_.remark({start.file}, repeated_.file + " has " +
@@ -439,6 +442,7 @@ Result<bool> CsvTable::read_some(const VisitRecord& visit) {
   CsvRecord record;
   auto more = splitter.next(record);
   for (; more && *more; more = splitter.next(record)) {
+    if (record.line >= end_line_) return false;
     if (record.line <= header_line_ || repeated_.has(record.line) ||
         (growing_ && record.unfinished))
       continue;

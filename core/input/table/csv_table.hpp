@@ -63,7 +63,8 @@ class CsvTable final : public Table {
   Cells json_columns_;
   TimeJoiner times_;
   RepeatedRows repeated_;
-  std::optional<Error> first_problem_;  // of the first lines
+  std::uint64_t end_line_ = UINT64_MAX;  // see DataFiles::end_lines
+  std::optional<Error> first_problem_;   // of the first lines
   char separator_ = ',';
   std::size_t header_line_ = 0;
   bool has_sections_ = false;

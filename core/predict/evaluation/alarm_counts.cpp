@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <limits>
 #include <memory>
 #include <utility>
@@ -115,6 +116,62 @@ class AlarmCounter {
   std::vector<float> normal_scores_, faulty_scores_;
 };
 
+/// Of the samples before AlarmCounting::from, it scores only the last ones, on which the thresholds
+/// and the first alarms depend. With groups, those may be of any age, so it scores all.
+class CountingReader final : public AnswerReader {
+ public:
+  /// `truth` may be null. It gets all samples, so that it can tell which periods have none.
+  CountingReader(Predictor& predictor, const AlarmCounting& counting, TrueFaults* truth,
+                 Visit visit)
+      : AnswerReader(predictor, counting.answers, std::move(visit)), truth_(truth) {
+    if (predictor.card().data.series.group_column.empty()) from_ = counting.from;
+  }
+
+  /// Scores the samples that wait.
+  Status release() {
+    from_.reset();
+    for (Batch& batch : std::exchange(waiting_, {}))
+      if (auto added = AnswerReader::add(batch.file, std::move(batch.features), batch.places);
+          !added)
+        return added;
+    return {};
+  }
+
+ protected:
+  Status add(const std::string& file, std::vector<float> features,
+             std::span<const SamplePlace> places) override {
+    constexpr std::size_t kKeptSamples = 10'000;
+    const auto is_counted = [this](const SamplePlace& place) {
+      return !from_ || (place.time && place.time->has_date && is_from(*from_, *place.time));
+    };
+    if (std::ranges::any_of(places, is_counted)) {
+      const Status released = release();
+      return released ? AnswerReader::add(file, std::move(features), places) : released;
+    }
+    waiting_.push_back({file, std::move(features), {places.begin(), places.end()}});
+    samples_ += places.size();
+    for (; samples_ >= waiting_.front().places.size() + kKeptSamples; waiting_.pop_front()) {
+      const Batch& oldest = waiting_.front();
+      samples_ -= oldest.places.size();
+      for (const SamplePlace& place : oldest.places)
+        if (truth_ != nullptr) truth_->of(oldest.file, place);
+    }
+    return {};
+  }
+
+ private:
+  struct Batch {
+    std::string file;
+    std::vector<float> features;
+    std::vector<SamplePlace> places;
+  };
+
+  TrueFaults* truth_;
+  std::optional<LogTime> from_;  // none once samples are scored
+  std::deque<Batch> waiting_;
+  std::size_t samples_ = 0;  // in waiting_
+};
+
 }  // namespace
 
 Result<std::vector<AlarmCounts>> count_alarms(Predictor& predictor, const Sources& sources,
@@ -127,11 +184,12 @@ Result<std::vector<AlarmCounts>> count_alarms(Predictor& predictor, const Source
     truth = *std::move(read);
   }
   AlarmCounter counter(predictor.card(), counting, truth.get());
-  AnswerReader reader(predictor, counting.answers,
-                      [&counter](const AnswerBatch& batch) { counter.add(batch); });
+  CountingReader reader(predictor, counting, truth.get(),
+                        [&counter](const AnswerBatch& batch) { counter.add(batch); });
   reader.fill_dead_columns();  // An event that a dead column hides must count as missed.
   if (auto read = reader.read(sources, files, truth != nullptr || counting.from); !read)
     return read.error();
+  if (auto scored = reader.release(); !scored) return scored.error();
   std::vector<AlarmCounts> all = std::move(counter).finish();
   if (truth == nullptr) return all;
   auto remarks = truth->finish();

@@ -59,12 +59,18 @@ TEST_CASE("faults are found, missed or late, and alarms are true, false or unkno
 }
 
 TEST_CASE("a fault that has begun before the date counts neither way", "[predict]") {
-  std::vector<int> values(1000, kHealthy);
-  for (const std::size_t first : {100U, 490U, 800U}) fill(values, first, 20, kClogged);
+  // Of a long log, the oldest rows are not scored.
+  const unsigned old = GENERATE(0U, 20'000U);
+  std::vector<int> values(old + 1000, kHealthy);
+  for (const std::size_t first : {20U, old + 100, old + 490, old + 800})
+    fill(values, first, 20, kClogged);
   const AlarmCounts counts =
-      counts_of(values, period_line(490, 510, "clog") + period_line(800, 820, "clog"),
-                {.from = LogTime{log_ms(500)}})
+      counts_of(values,
+                period_line(20, 40, "clog") + period_line(old + 490, old + 510, "clog") +
+                    period_line(old + 800, old + 820, "clog"),
+                {.from = LogTime{log_ms(old + 500)}})
           .at(0);
+  CHECK(counts.remarks.empty());
   CHECK(counts.events == 1);
   CHECK(counts.events_found == 1);
   CHECK(counts.false_alarms == 0);
