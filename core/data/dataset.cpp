@@ -108,15 +108,20 @@ void erase_packed(List& list, const std::vector<bool>& is_left_out) {
 /// Mean of each column without missing values; NaN for columns without values. Empty if no value is
 /// missing.
 std::vector<float> means_for_gaps(const FeatureRows& rows, std::size_t width) {
+  // This look is quicker than the moments.
+  if (const FeatureRows::Values* values = rows.in_memory();
+      values != nullptr && std::ranges::none_of(std::get<std::vector<float>>(*values),
+                                                [](float value) { return std::isnan(value); }))
+    return {};
+  const auto columns = rows.moments();
+  if (!columns) return {};
   bool gaps = false;
-  const Status read = rows.for_each_float([&](std::span<const float> values) {
-    gaps = gaps || std::ranges::any_of(values, [](float value) { return std::isnan(value); });
-  });
-  if (!read || !gaps) return {};
-  ColumnMoments columns(width);
-  if (!rows.for_each_float([&](std::span<const float> values) { columns.add(values); })) return {};
   std::vector<float> means(width);
-  for (std::size_t i = 0; i < width; ++i) means[i] = static_cast<float>(columns.mean(i));
+  for (std::size_t i = 0; i < width; ++i) {
+    gaps = gaps || columns->count(i) < rows.size();
+    means[i] = static_cast<float>(columns->mean(i));
+  }
+  if (!gaps) return {};
   return means;
 }
 
@@ -181,11 +186,8 @@ const FeatureRows::Values& Dataset::features() const {
 
 std::vector<ValueRange> Dataset::feature_ranges() const {
   if (rows_) return rows_->feature_ranges();
-  ColumnMoments columns(features_count_);
-  const Status read = features_.for_each([&](const FeatureView& rows) {
-    std::visit([&](const auto& raw) { columns.add(raw); }, rows);
-  });
-  return read ? ranges_of(columns, size_) : std::vector<ValueRange>(features_count_);
+  const auto columns = features_.moments();
+  return columns ? ranges_of(*columns, size_) : std::vector<ValueRange>(features_count_);
 }
 
 std::vector<ValueRange> Dataset::target_ranges() const {
@@ -295,6 +297,7 @@ Status Dataset::move_to_storage(const DataStorage& storage) {
       std::uint64_t{size_} * features_count_ * (features_.are_bytes() ? 1 : sizeof(float));
   const FeatureRows::Values* values = features_.in_memory();
   if (rows_) return {};  // The rows were stored before the windows were created.
+  if (values == nullptr && !in_file()) return {};  // They are computed from rows that fit.
   if ((values != nullptr) == (bytes <= storage.memory_max)) return {};
   if (values == nullptr) {
     auto all = features_.all_values();

@@ -1,8 +1,10 @@
 #include "core/data/feature_rows.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <cstring>
 #include <numeric>
+#include <optional>
 #include <utility>
 
 #include "core/base/check.hpp"
@@ -25,18 +27,62 @@ void move_values(std::vector<T>& values, std::span<const std::size_t> order, std
 
 }  // namespace
 
+struct FeatureRows::KnownMoments {
+  /// Keeps the first result. Threads that ask at the same time each compute their own.
+  class Kept {
+   public:
+    Result<ColumnMoments> of(const FeatureRows& rows, std::vector<double> centres) {
+      if (is_ready_ && moments_) return *moments_;
+      ColumnMoments found(std::move(centres));
+      const Status read = rows.for_each([&found](const FeatureView& some) {
+        std::visit([&found](const auto& raw) { found.add(raw); }, some);
+      });
+      if (!read) return read.error();
+      if (!is_claimed_.exchange(true)) {
+        moments_ = found;
+        is_ready_ = true;
+      }
+      return found;
+    }
+
+   private:
+    std::atomic<bool> is_claimed_ = false, is_ready_ = false;
+    std::optional<ColumnMoments> moments_;
+  };
+
+  Kept around_zero, around_means;
+};
+
+void FeatureRows::forget_moments() {
+  known_ = std::make_shared<KnownMoments>();
+}
+
+Result<ColumnMoments> FeatureRows::moments() const {
+  return known_->around_zero.of(*this, std::vector<double>(width_));
+}
+
+Result<ColumnMoments> FeatureRows::centred_moments() const {
+  const auto plain = moments();
+  if (!plain) return plain.error();
+  std::vector<double> means(width_);
+  for (std::size_t i = 0; i < width_; ++i) means[i] = plain->count(i) > 0 ? plain->mean(i) : 0;
+  return known_->around_means.of(*this, std::move(means));
+}
+
 FeatureRows::FeatureRows(Values values, std::size_t width)
     : values_(std::make_shared<Values>(std::move(values))), width_(width), size_(0) {
   SIGNET_CHECK(width > 0, "a sample needs at least one feature");
   const std::size_t count = std::visit([](const auto& raw) { return raw.size(); }, *values_);
   SIGNET_CHECK(count % width == 0, "features end inside a sample");
   size_ = count / width;
+  forget_moments();
 }
 
 FeatureRows::FeatureRows(std::shared_ptr<const ValueFile> file, bool of_bytes, std::size_t rows,
                          std::size_t width)
     : width_(width), size_(rows), file_(std::move(file)), of_bytes_(of_bytes) {
   SIGNET_CHECK(width > 0 && file_ != nullptr, "a sample needs at least one feature");
+  forget_moments();
 }
 
 bool FeatureRows::are_bytes() const {
@@ -52,12 +98,14 @@ Result<FeatureView> FeatureRows::read(std::size_t first, std::size_t count,
           return FeatureView(std::span(raw).subspan(first * width_, count * width_));
         },
         *values_);
-  if (all_ && of_bytes_) {  // An index could be larger than its row.
-    buffer.bytes.resize(count * width_);
-    const auto into = std::as_writable_bytes(std::span(buffer.bytes));
-    if (auto done = file_->read(std::uint64_t{first} * width_, into); !done) return done.error();
-    return FeatureView(std::span<const std::uint8_t>(buffer.bytes));
-  }
+  const auto read_into = [&](auto& values) -> Result<FeatureView> {
+    values.resize(count * width_);
+    const auto into = std::as_writable_bytes(std::span(values));
+    if (auto done = file_->read(std::uint64_t{first} * row_bytes(), into); !done)
+      return done.error();
+    return FeatureView(std::span(std::as_const(values)));
+  };
+  if (is_whole()) return of_bytes_ ? read_into(buffer.bytes) : read_into(buffer.floats);
   std::vector<std::size_t> indices(count);
   std::iota(indices.begin(), indices.end(), first);
   return read(indices, buffer);
@@ -141,6 +189,7 @@ Status FeatureRows::for_each_float(const std::function<void(std::span<const floa
 
 void FeatureRows::reorder(const std::vector<std::size_t>& order) {
   SIGNET_CHECK(order.size() == width_, "an order has one entry for each value of a row");
+  forget_moments();
   if (file_ == nullptr) {
     Values moved = *values_;
     std::visit(
@@ -170,6 +219,7 @@ FeatureRows FeatureRows::pick(std::span<const std::size_t> indices) const {
         },
         *values_);
   FeatureRows rows = *this;
+  rows.forget_moments();
   rows.picked_.clear();
   rows.picked_.reserve(indices.size());
   for (const std::size_t index : indices)
@@ -188,6 +238,7 @@ class ChangedFile final : public ValueFile {
               FeatureRows::ChangeRow change)
       : file_(std::move(file)), width_(width), change_(std::move(change)) {}
 
+  bool is_on_disk() const override { return file_->is_on_disk(); }
   Status write(std::uint64_t /*at*/, ByteView /*bytes*/) override {
     return Error{ErrorKind::Denied, "changed rows cannot be written"};
   }
@@ -214,6 +265,7 @@ class ChangedFile final : public ValueFile {
 
 void FeatureRows::change(ChangeRow change) {
   SIGNET_CHECK(!are_bytes(), "rows of floats");
+  forget_moments();
   if (values_) {
     if (values_.use_count() > 1) values_ = std::make_shared<Values>(*values_);
     const std::span values(std::get<std::vector<float>>(*values_));
@@ -240,6 +292,7 @@ void FeatureRows::leave_out(const std::vector<bool>& is_left_out) {
   if (values_.use_count() == 1) {
     std::visit([&](auto& raw) { erase_rows(raw, is_left_out); }, *values_);
     size_ = kept;
+    forget_moments();
     return;
   }
   std::vector<std::size_t> indices;

@@ -10,6 +10,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
+#include "core/data/storage/column_moments.hpp"
 
 namespace signet {
 
@@ -22,6 +23,8 @@ class ValueFile {
   /// too.
   virtual Status write(std::uint64_t at, ByteView bytes) = 0;
   virtual Status read(std::uint64_t at, std::span<std::byte> into) const = 0;
+  /// False if it computes the values from others in memory.
+  virtual bool is_on_disk() const { return true; }
 };
 
 /// Raw values of consecutive rows.
@@ -66,6 +69,8 @@ class FeatureRows {
   /// Null if they are in a file.
   const Values* in_memory() const { return values_.get(); }
 
+  bool is_on_disk() const { return file_ != nullptr && file_->is_on_disk(); }
+
   /// Rows [first, first + count), as a view of memory or of `buffer`. Valid until either changes.
   /// Fails like the file.
   Result<FeatureView> read(std::size_t first, std::size_t count, RowBuffer& buffer) const;
@@ -80,6 +85,11 @@ class FeatureRows {
   /// The same for rows of floats.
   Status for_each_float(const std::function<void(std::span<const float>)>& visit) const;
 
+  /// The moments of each column, around 0 or, for precise variances, around its mean. They are
+  /// computed only once. Both fail like the file.
+  Result<ColumnMoments> moments() const;
+  Result<ColumnMoments> centred_moments() const;
+
   /// Value i of each row comes from place order[i].
   void reorder(const std::vector<std::size_t>& order);
   /// The rows of `indices`: copies if they are in memory, otherwise references to the file.
@@ -93,12 +103,16 @@ class FeatureRows {
   void leave_out(const std::vector<bool>& is_left_out);
 
  private:
+  struct KnownMoments;
+
+  void forget_moments();
   Status read_runs(std::span<const std::size_t> indices, std::span<std::byte> into) const;
   std::size_t row_bytes() const { return width_ * (of_bytes_ ? 1 : sizeof(float)); }
   void put_in_order(RowBuffer& buffer) const;
 
   std::shared_ptr<Values> values_;  // copies share them; null with a file
   std::size_t width_, size_;
+  std::shared_ptr<KnownMoments> known_;  // shared by the copies with the same values
   // For rows in a file:
   std::shared_ptr<const ValueFile> file_;
   bool of_bytes_ = false;

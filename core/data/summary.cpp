@@ -57,34 +57,50 @@ Status summarise_bytes(const FeatureRows& rows, std::size_t features_count, Data
   return {};
 }
 
+void set_means(const ColumnMoments& columns, DataSummary& summary) {
+  bool has_gaps = false;
+  for (std::size_t e = 0; e < columns.width(); ++e) {
+    if (columns.count(e) > 0) summary.mean[e] = columns.mean(e);
+    has_gaps = has_gaps || columns.count(e) < summary.samples;
+  }
+  for (std::size_t e = 0; has_gaps && e < columns.width(); ++e)
+    summary.values.push_back(columns.count(e));
+}
+
+void set_variances(const ColumnMoments& centred, DataSummary& summary) {
+  for (std::size_t e = 0; e < centred.width(); ++e)
+    if (centred.count(e) > 0) summary.variance[e] = centred.variance(e);
+}
+
 /// `each_part` calls its argument for successive blocks of complete rows. All features are one
 /// column if the summary has one entry.
 template <typename EachPart>
 Status summarise_floats(const EachPart& each_part, DataSummary& summary) {
-  const std::size_t entries = summary.mean.size();
-  ColumnMoments columns(entries);
+  ColumnMoments columns(summary.mean.size());
   const auto add = [&](std::span<const float> rows) { columns.add(rows); };
   if (auto summed = each_part(add); !summed) return summed;
-  bool has_gaps = false;
-  for (std::size_t e = 0; e < entries; ++e) {
-    if (columns.count(e) > 0) summary.mean[e] = columns.mean(e);
-    has_gaps = has_gaps || columns.count(e) < summary.samples;
-  }
-  for (std::size_t e = 0; has_gaps && e < entries; ++e) summary.values.push_back(columns.count(e));
+  set_means(columns, summary);
   columns = ColumnMoments(summary.mean);
   Status spread = each_part(add);
-  for (std::size_t e = 0; e < entries; ++e)
-    if (columns.count(e) > 0) summary.variance[e] = columns.variance(e);
+  set_variances(columns, summary);
   return spread;
+}
+
+Status summarise_columns(const FeatureRows& rows, std::size_t features_count,
+                         DataSummary& summary) {
+  if (summary.mean.size() != features_count)
+    return summarise_floats([&](const auto& visit) { return rows.for_each_float(visit); }, summary);
+  const auto plain = rows.moments(), centred = rows.centred_moments();
+  if (!plain || !centred) return plain ? centred.error() : plain.error();
+  set_means(*plain, summary);
+  set_variances(*centred, summary);
+  return {};
 }
 
 /// If the rows cannot be read, the statistics become NaN, which the coordinator ignores.
 void summarise_rows(const FeatureRows& rows, std::size_t features_count, DataSummary& summary) {
-  const Status read =
-      rows.are_bytes()
-          ? summarise_bytes(rows, features_count, summary)
-          : summarise_floats([&](const auto& visit) { return rows.for_each_float(visit); },
-                             summary);
+  const Status read = rows.are_bytes() ? summarise_bytes(rows, features_count, summary)
+                                       : summarise_columns(rows, features_count, summary);
   if (read) return;
   std::ranges::fill(summary.mean, kNoValue);
   std::ranges::fill(summary.variance, kNoValue);

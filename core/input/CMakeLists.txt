@@ -6,7 +6,7 @@ add_library(signet_input STATIC
   bytes/byte_stream.cpp bytes/composed_text.cpp bytes/file_ends.cpp bytes/file_names.cpp
   bytes/file_text.cpp bytes/gunzip.cpp bytes/zip.cpp
   derived/changes.cpp derived/derived_samples.cpp derived/deriver.cpp derived/known_inputs.cpp derived/running.cpp
-  derived/statistics.cpp derived/training_windows.cpp
+  derived/statistics.cpp derived/stored_changes.cpp derived/training_windows.cpp derived/window_changes.cpp
   features/backbone.cpp features/categories.cpp features/column_order.cpp features/forecast.cpp features/labels.cpp
   features/missing.cpp features/model_checks.cpp features/recent.cpp features/row_interval.cpp features/row_order.cpp
   features/bad_readings.cpp features/dead_column_watch.cpp features/time_split.cpp
@@ -30,3 +30,6 @@ target_link_libraries(signet_input PUBLIC signet::backbone signet::data signet::
 if(PROJECT_IS_TOP_LEVEL)
   target_link_libraries(signet_input PRIVATE signet::utf8proc Iconv::Iconv)
 endif()
+# These loop over the window of each sample.
+set_source_files_properties(derived/running.cpp derived/window_changes.cpp
+  PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O3>;-fno-trapping-math")

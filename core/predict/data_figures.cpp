@@ -27,6 +27,13 @@ bool explains(const ColumnMoments& own, std::size_t column, double mean, double 
          std::abs(std::sqrt(own.variance(column)) - deviation) <= error;
 }
 
+/// Takes all values as one column.
+Result<ColumnMoments> pooled_moments(const FeatureRows& rows) {
+  ColumnMoments all(1);
+  const Status read = rows.for_each_float([&](std::span<const float> values) { all.add(values); });
+  return read ? Result(std::move(all)) : read.error();
+}
+
 /// `rows` are those of all samples, or the rows of all windows.
 void describe_inputs(ModelCard& card, const FeatureRows& rows) {
   const std::size_t width = card.columns_count();
@@ -35,18 +42,17 @@ void describe_inputs(ModelCard& card, const FeatureRows& rows) {
   // With a normalisation per feature, the means are those of all agents.
   const bool has_means = fleet.mean.size() == card.inputs_count();
   const std::size_t stride = card.inputs_count() / width;
-  std::vector<double> centres(own ? width : 1);
-  for (std::size_t i = 0; own && has_means && i < width; ++i)
-    centres[i] = double{fleet.mean[i * stride]};
-  ColumnMoments columns(centres);
-  if (!rows.for_each_float([&](std::span<const float> values) { columns.add(values); })) return;
+  const auto of_columns = has_means ? &FeatureRows::centred_moments : &FeatureRows::moments;
+  const auto found = own ? (rows.*of_columns)() : pooled_moments(rows);
+  if (!found) return;
+  const ColumnMoments& columns = *found;
   card.seen = {};
   card.missing.clear();
   const float filler = card.missing_values().front();
   for (std::size_t i = 0; i < columns.width(); ++i) {
     const bool is_empty = columns.count(i) == 0;
     if (own && has_means && !is_empty &&
-        !explains(columns, i, centres[i], double{fleet.deviation[i * stride]}))
+        !explains(columns, i, double{fleet.mean[i * stride]}, double{fleet.deviation[i * stride]}))
       card.seen.is_partial = true;
     card.seen.low.push_back(is_empty ? -kNoLimit : static_cast<float>(columns.low(i)));
     card.seen.high.push_back(is_empty ? kNoLimit : static_cast<float>(columns.high(i)));

@@ -104,7 +104,7 @@ struct Streamed final : SampleSink {
 /// The features of all samples in raw units.
 inline std::vector<float> raw_features(const Dataset& data) {
   return std::visit([](const auto& raw) { return std::vector<float>(raw.begin(), raw.end()); },
-                    data.laid_out(0, data.size()).features());
+                    *data.laid_out(0, data.size()).rows().all_values());
 }
 
 /// Missing values are equal, too.

@@ -9,6 +9,7 @@
 #include "core/data/holdout/holdout.hpp"
 #include "core/data/trivial_answer.hpp"
 #include "core/input/description.hpp"
+#include "tests/core/data/memory_file.hpp"
 #include "tests/core/input/memory_files.hpp"
 #include "tests/support/catch.hpp"
 
@@ -221,6 +222,53 @@ TEST_CASE("other columns than the model's are refused by their names", "[input][
   REQUIRE_FALSE(data);
   CHECK(data.error().kind == ErrorKind::Mismatch);
   CHECK(data.error().message.find("gives 4 inputs for the columns") != std::string::npos);
+}
+
+/// Two machines with pauses, missing values and a sensor that only reports in the last days.
+TextDisk large_log() {
+  Rng rng(3);
+  std::string text = "time,load,machine,price,a,b,late\n";
+  const auto cell = [&rng] {
+    return rng.below(40) == 0 ? "," : "," + std::to_string(rng.below(99));
+  };
+  constexpr int kHours = 30'000;
+  for (int hour = 0; hour < kHours; hour += rng.below(200) == 0 ? 9 : 1)
+    for (const char* machine : {",x", ",y"})
+      text += row(hour, static_cast<double>(rng.below(99)),
+                  machine + cell() + cell() + cell() + (hour > kHours - 4000 ? cell() : ","));
+  return {{"d/a.csv", text}};
+}
+
+TEST_CASE("changes that are computed from their rows equal those that are stored",
+          "[input][slow]") {
+  DataSpec spec = forecast(2, 24);
+  spec.series.rows = 24;
+  spec.series.group_column = "machine";
+  spec.series.known_columns = {"price"};
+  spec.series.drifts = GENERATE(false, true);
+  const TextDisk disk = large_log();
+  Dataset computed = load(spec, disk);
+  DataStorage storage = storage_in(nullptr, 100'000);
+  storage.open_file = [] {
+    return Result<std::shared_ptr<ValueFile>>(std::make_shared<MemoryFile>());
+  };
+  const auto stored = load_dataset(spec, "d", Part::Train, text_files(disk), storage);
+  REQUIRE(stored);
+  REQUIRE(stored->in_file());
+  REQUIRE(computed.rows().in_memory() == nullptr);
+  CHECK_FALSE(computed.in_file());
+  CHECK(same_values(raw_features(computed), raw_features(*stored)));
+  CHECK(same_values(computed.column_means(), stored->column_means()));
+  CHECK(std::ranges::all_of(input(computed, "late:-1"), [](float one) { return std::isnan(one); }));
+
+  // The statistics are kept, but not beyond a change of the samples.
+  const auto lacking = [](const Dataset& data) { return data.feature_ranges().back().missing; };
+  CHECK(lacking(computed) == lacking(*stored));
+  std::vector<bool> is_left_out(computed.size(), true);
+  is_left_out.back() = false;
+  computed.leave_out(is_left_out);
+  CHECK(computed.summarise(computed.features_count()).mean.front() ==
+        double{raw_features(computed).front()});
 }
 
 }  // namespace changes_test
