@@ -102,7 +102,9 @@ struct Piece {
 };
 
 ColumnEras eras_of_column(const std::vector<float>& values, std::span<const Piece> pieces) {
-  ColumnEras eras{rest_limit(without_missing(values))};
+  const std::vector<float> present = without_missing(values);
+  if (present.empty()) return {};
+  ColumnEras eras{rest_limit(present)};
   std::vector<float> era;
   for (const Piece& piece : pieces) {
     std::vector<float> own =
@@ -146,13 +148,14 @@ Eras find_eras(const Dataset& log, const DataSpec& spec, const std::vector<bool>
     pieces.push_back({timeline.ms_at(bounds[i]), chosen.size(), own.size()});
     chosen.insert(chosen.end(), own.begin(), own.end());
   }
-  const std::vector<InputLevel> levels = levels_in(log, spec, chosen);
+  std::vector<InputLevel> levels;  // Most logs have no eras, and do not need them.
   const auto columns = values_of_columns(log, chosen);
   Eras eras;
   for (std::size_t c = 0; c < log.notes().columns.size(); ++c) {
-    if (!levels[c].level || !levels[c].has_more_values || columns[c].empty()) continue;
-    if (ColumnEras own = eras_of_column(columns[c], pieces); !own.older.empty())
-      eras[log.notes().columns[c]] = std::move(own);
+    ColumnEras own = eras_of_column(columns[c], pieces);
+    if (own.older.empty()) continue;
+    if (levels.empty()) levels = levels_in(log, spec, chosen);
+    if (levels[c].level && levels[c].has_more_values) eras[log.notes().columns[c]] = std::move(own);
   }
   return eras;
 }

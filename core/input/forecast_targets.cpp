@@ -29,6 +29,10 @@ void ForecastTargets::add(const InputRow& row) {
   ends_sample_.push_back(row.ends_sample && !row.problem);
 }
 
+std::int64_t ForecastTargets::usual_rows(std::int64_t span_ms) const {
+  return span_ms / std::max<std::int64_t>(1, reading_.found.usual_interval_ms);
+}
+
 std::optional<std::uint32_t> ForecastTargets::row_ahead(Stretch stretch, std::size_t at,
                                                         std::int64_t step) const {
   const std::uint32_t last = stretch[at];
@@ -38,14 +42,21 @@ std::optional<std::uint32_t> ForecastTargets::row_ahead(Stretch stretch, std::si
     return series_rows_[row] == series_rows_[last] + step ? std::optional(row) : std::nullopt;
   }
   const auto nearest =
-      row_near(later, ms_[last] + step, std::min(reading_.found.usual_interval_ms, step));
+      row_near(later, ms_[last] + step, std::min(reading_.found.usual_interval_ms, step),
+               usual_rows(step) - 1);
   return nearest && is_timed_[last] ? std::optional(later[*nearest]) : std::nullopt;
 }
 
 /// The place in `rows` of the first row that is nearest to `ms`, if less than half a span away.
+/// In a log without gaps, it is at `guess`, which saves the search.
 std::optional<std::size_t> ForecastTargets::row_near(Stretch rows, std::int64_t ms,
-                                                     std::int64_t span_ms) const {
+                                                     std::int64_t span_ms,
+                                                     std::int64_t guess) const {
   const auto first_from = [&](std::int64_t from) {
+    if (guess > 0 && guess < std::ssize(rows)) {
+      const auto guessed = rows.begin() + static_cast<std::ptrdiff_t>(guess);
+      if (ms_[*guessed] >= from && ms_[*(guessed - 1)] < from) return guessed;
+    }
     return std::ranges::lower_bound(rows, from, {}, [&](std::uint32_t row) { return ms_[row]; });
   };
   const auto distance = [&](auto row) { return std::abs(ms_[*row] - ms); };
@@ -59,7 +70,8 @@ std::optional<std::size_t> ForecastTargets::row_near(Stretch rows, std::int64_t 
 
 /// The distance from the last row of `past` to the one at the time `ms`; 0 if there is none.
 std::uint32_t ForecastTargets::rows_back(Stretch past, std::int64_t ms) const {
-  const auto row = row_near(past, ms, reading_.found.usual_interval_ms);
+  const auto row = row_near(past, ms, reading_.found.usual_interval_ms,
+                            std::ssize(past) - 1 - usual_rows(ms_[past.back()] - ms));
   return row ? static_cast<std::uint32_t>(past.size() - 1 - *row) : 0;
 }
 

@@ -43,7 +43,9 @@ class ForecastTargets {
   };
 
   std::optional<std::uint32_t> row_ahead(Stretch stretch, std::size_t at, std::int64_t step) const;
-  std::optional<std::size_t> row_near(Stretch rows, std::int64_t ms, std::int64_t span_ms) const;
+  std::optional<std::size_t> row_near(Stretch rows, std::int64_t ms, std::int64_t span_ms,
+                                      std::int64_t guess) const;
+  std::int64_t usual_rows(std::int64_t span_ms) const;
   std::uint32_t rows_back(Stretch past, std::int64_t ms) const;
   bool find_values(Stretch stretch, std::size_t at);
   std::optional<SamplePeriod> sample_at(Stretch stretch, std::size_t at, std::uint32_t group);

@@ -156,16 +156,18 @@ HoldoutSplit newest_held(const SamplePeriods& periods, double share) {
   const auto held =
       static_cast<std::ptrdiff_t>(std::clamp(share, 0.0, 1.0) * static_cast<double>(starts.size()));
   if (held == 0) return {};
-  std::ranges::nth_element(starts, starts.end() - held);
+  if (!std::ranges::is_sorted(starts)) std::ranges::nth_element(starts, starts.end() - held);
   const std::int64_t limit = *(starts.end() - held);
   starts = std::vector<std::int64_t>();
   HoldoutSplit split;
   split.training.reserve(periods.size());
   for (std::uint32_t i = 0; i < periods.size(); ++i) {
-    if (periods[i].first >= limit) split.held.push_back(i);
-    if (periods[i].last < limit) split.training.push_back(i);
+    const SamplePeriod period = periods[i];
+    if (period.first >= limit) split.held.push_back(i);
+    if (period.last < limit) split.training.push_back(i);
   }
-  return split.training.empty() ? HoldoutSplit() : split;
+  if (split.training.empty()) return {};
+  return split;
 }
 
 /// Why the share of held-out samples is far from the one requested, and what may help.

@@ -30,17 +30,18 @@ std::vector<bool> held_by_stretches(const Dataset& data, double share) {
   constexpr std::uint64_t kGoldenFraction = 0x9e3779b97f4a7c15;
   const SampleOrigins& origins = data.origins();
   const auto labels = data.labels();
-  std::map<std::int32_t, std::int64_t> first_ms;
+  const auto class_of = [&labels](std::size_t i) { return static_cast<std::size_t>(labels[i]); };
+  std::vector<std::int64_t> first_ms;
   for (std::size_t i = 0; i < labels.size(); ++i) {
-    std::int64_t& first = first_ms.try_emplace(labels[i], origins.ms[i]).first->second;
-    first = std::min(first, origins.ms[i]);
+    if (class_of(i) >= first_ms.size()) first_ms.resize(class_of(i) + 1, INT64_MAX);
+    first_ms[class_of(i)] = std::min(first_ms[class_of(i)], origins.ms[i]);
   }
   std::vector<bool> held(data.size());
   for (std::size_t i = 0; i < held.size(); ++i) {
     const std::uint64_t fraction =
         static_cast<std::uint64_t>(stretch_of(data, i)) * kGoldenFraction;
-    held[i] = std::ldexp(static_cast<double>(fraction >> 11U), -53) < share &&
-              (labels.empty() || origins.ms[i] >= first_ms[labels[i]] + origins.stretch_ms);
+    held[i] = static_cast<double>(fraction >> 11U) * 0x1p-53 < share &&
+              (labels.empty() || origins.ms[i] >= first_ms[class_of(i)] + origins.stretch_ms);
   }
   return held;
 }

@@ -275,16 +275,17 @@ inline int two_digits(std::string_view text, std::size_t at) {
   return std::max(tens, ones) <= 9 ? static_cast<int>(10 * tens + ones) : -1;
 }
 
-/// 2024-05-31T12:00:00 or 2024-05-31 12:00:00, with an optional fraction and Z. Most logs have this
-/// form, whose parts stand at fixed places, so that they need no tokens.
+/// 2024-05-31T12:00:00 or 2024-05-31 12:00:00, with an optional fraction and Z, or 2024-05-31
+/// 12:00. Most logs have this form, whose parts stand at fixed places, so that they need no tokens.
 std::optional<WrittenTime> read_iso(std::string_view text) {
-  constexpr std::size_t length = 19;
+  const bool has_seconds = text.size() != 16;
+  const std::size_t length = has_seconds ? 19 : 16;
   if (text.size() < length || text[4] != '-' || text[7] != '-' ||
-      (text[10] != 'T' && text[10] != ' ') || text[13] != ':' || text[16] != ':')
+      (text[10] != 'T' && text[10] != ' ') || text[13] != ':' || (has_seconds && text[16] != ':'))
     return std::nullopt;
   const int century = two_digits(text, 0), year = two_digits(text, 2);
   const int month = two_digits(text, 5), day = two_digits(text, 8), hour = two_digits(text, 11);
-  const int minute = two_digits(text, 14), second = two_digits(text, 17);
+  const int minute = two_digits(text, 14), second = has_seconds ? two_digits(text, 17) : 0;
   if (std::min({century, year, month, day, hour, minute, second}) < 0) return std::nullopt;
   WrittenTime time{.has_offset = text.ends_with('Z')};
   std::string_view fraction = text.substr(length);

@@ -39,10 +39,17 @@ std::string table_column(const DataSpec& spec, const std::string& column) {
   return spec.series.time_columns.empty() ? "time" : spec.series.time_columns.back();
 }
 
+/// Like std::lower_bound, but without the branches that random scores would make mispredicted.
+std::vector<float>::iterator first_from(std::vector<float>& values, float value) {
+  std::size_t first = 0;
+  for (std::size_t count = values.size(); count > 1; count -= count / 2)
+    first += static_cast<std::size_t>(values[first + count / 2 - 1] < value) * (count / 2);
+  return values.begin() + static_cast<std::ptrdiff_t>(first + (values[first] < value ? 1 : 0));
+}
+
 /// Replaces one of the ascending `values`, which stay ascending.
 void replace_sorted(std::vector<float>& values, float old, float value) {
-  const auto from = std::ranges::lower_bound(values, old),
-             to = std::ranges::lower_bound(values, value);
+  const auto from = first_from(values, old), to = first_from(values, value);
   if (from < to) {
     *std::shift_left(from, to, 1) = value;
   } else {

@@ -60,7 +60,8 @@ PastErrors errors_of_forecast(Predictor& predictor, const Dataset& data) {
   };
   PastErrors errors;
   for (auto& [group, samples] : groups) {
-    std::ranges::stable_sort(samples, {}, made_ms);
+    if (!std::ranges::is_sorted(samples, {}, made_ms))
+      std::ranges::stable_sort(samples, {}, made_ms);
     samples.erase(std::unique(samples.begin(), samples.end(), are_in_one_period), samples.end());
     const std::size_t most =
         std::clamp(kValuesMax / groups.size() / card.errors_count(), kRowsMin, kErrorRowsMax);

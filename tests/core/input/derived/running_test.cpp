@@ -31,14 +31,16 @@ TEST_CASE("running inputs follow their definition, also with missing values", "[
   spec.format = "csv";
   spec.series.derive = Derive::Running;
   spec.series.rows = 12;
-  const std::vector<std::string> names{"a", "b", "c"};
+  const std::vector<std::string> names{"a", "b", "c", "d", "e", "f"};
+  const bool has_gaps = GENERATE(false, true);
   std::vector<std::vector<float>> columns(names.size());
   std::mt19937 random(1);
-  std::string text = "a,b,c\n";
+  std::string text = "a,b,c,d,e,f\n";
   std::vector<float> wanted;
   for (int row = 0; row < 200; ++row) {
     for (std::size_t i = 0; i < columns.size(); ++i) {
-      const bool is_missing = i > 0 && row > 0 && (random() % 4 == 0 || row / 20 == 3);
+      const bool is_missing =
+          i > 0 && row > 0 && ((has_gaps && random() % 4 == 0) || row / 20 == 3);
       const auto value = random() % 1000;
       columns[i].push_back(is_missing ? NAN : static_cast<float>(value));
       text += (is_missing ? "" : std::to_string(value)) + (i + 1 < columns.size() ? "," : "\n");
@@ -49,7 +51,7 @@ TEST_CASE("running inputs follow their definition, also with missing values", "[
   const test::Streamed found(spec, "t.csv", test::text_files({{"t.csv", text}}));
   CHECK(found.error.empty());
   // The first rows may give no sample.
-  REQUIRE(found.values.size() >= 9 * (200 - spec.series.rows));
+  REQUIRE(found.values.size() >= 18 * (200 - spec.series.rows));
   wanted.erase(wanted.begin(), wanted.end() - std::ssize(found.values));
   CHECK(test::same_values(found.values, wanted));
 }

@@ -31,8 +31,9 @@ TEST_CASE("a time in the form of ISO 8601 is read like the same one in brackets"
           "[core][data][time]") {
   const std::string spoilers = "0369 -:.,TZ+x";
   std::size_t valid = 0;
-  for (const std::string whole : {"2024-02-29T23:59:60", "1999-12-31 24:00:00Z",
-                                  "2024-05-31T14:05:07.5", "2024-05-31 14:05:07.123456789Z"})
+  for (const std::string whole :
+       {"2024-02-29T23:59:60", "1999-12-31 24:00:00Z", "2024-05-31T14:05:07.5", "2024-05-31 14:05",
+        "2024-12-31T23:59", "2024-05-31 14:05:07.123456789Z"})
     for (std::size_t at = 0; at < whole.size(); ++at)
       for (const char spoiler : spoilers)
         for (const std::size_t length : {whole.size(), std::max<std::size_t>(at + 1, 19)}) {
