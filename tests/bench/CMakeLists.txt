@@ -82,6 +82,8 @@ target_link_libraries(bench_alarm_books PRIVATE signet::control signet::platform
 
 # The gradients of gradients.py.
 add_executable(gradient_timer EXCLUDE_FROM_ALL gradient_timer.cpp)
+target_compile_options(gradient_timer PRIVATE -O3)
+set_source_files_properties(gradient_timer.cpp PROPERTIES COMPILE_OPTIONS -ffp-contract=fast)  # for the peak
 target_link_libraries(gradient_timer PRIVATE signet::agent_bench signet::platform signet::agent_trainer signet::warnings)
 
 # The times of backbone.py.

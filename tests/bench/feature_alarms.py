@@ -5,26 +5,16 @@ import functools
 import json
 import shutil
 import tempfile
-import time
 import urllib.request
 from pathlib import Path
 
 from daemons import Daemon
 from feature_bench import Bench, own_time_s
-from feature_fleet import Build, Cost, TimedFleet, processor_s
+from feature_fleet import Build, Cost, TimedFleet, processor_s, time_when_idle
 from own_fleet import wait_for
 from ports import free_ports
 
 ALARM_ROWS = "start fleet view view-again board board-json".split()
-
-
-def time_when_idle(pid: int) -> float:
-    """The processor time of a service, once it has done its work. With --alarms, its output cannot tell that."""
-    before = -1.0
-    while (now := processor_s(pid)) > before + 0.001:
-        before = now
-        time.sleep(0.5)
-    return now
 
 
 def time_following(bench: Bench, name: str, model: Path, log: Path, limit: tuple[float, str], *options: str) -> None:
@@ -51,6 +41,27 @@ def time_following(bench: Bench, name: str, model: Path, log: Path, limit: tuple
 
     if bench.wants(name):
         bench.report(name, bench.least(measure, bench.builds_with("alarms") if options else ())[0], *limit)
+
+
+def time_watching(bench: Bench, name: str, kind: str, job: str, limit: tuple[float, str]) -> None:
+    """The start of the agent's watcher with the board's first model."""
+    def watch(fleet: TimedFleet) -> list[Cost]:
+        fleet.night()
+        return [Cost(fleet.watcher_s())]
+
+    if bench.wants(name):
+        costs = bench.least(lambda build: bench.board(build, kind, job, watch), bench.builds_with("upgrade"))
+        bench.report(name, costs[0], *limit)
+
+
+def time_backtest(bench: Bench, task: str, kind: str, limit: tuple[float, str]) -> None:
+    """It trains on the first half of the log, and draws the second."""
+    lines = bench.data(kind).read_text().splitlines()
+    words = ["signet", "simulate", f"{task}.toml", "--data", str(bench.data(kind)), "--agents", "2", "--threads", "1",
+             "--rounds", "100", "--plot", "plot.svg", "--test-from", lines[len(lines) // 2].split(",")[0]]
+    if bench.wants(f"backtest/{task}"):
+        costs = bench.least(lambda build: [build.run(bench.folder, *words)], bench.builds_with("upgrade"))
+        bench.report(f"backtest/{task}", [Cost(cost.seconds) for cost in costs[0]], *limit)
 
 
 def time_marking(bench: Bench, kind: str) -> None:

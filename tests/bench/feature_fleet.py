@@ -26,6 +26,15 @@ def processor_s(pid: int) -> float:
     return time.clock_gettime(processor_clock(pid))
 
 
+def time_when_idle(pid: int) -> float:
+    """The processor time of a service, once it has done its work. With --alarms, its output cannot tell that."""
+    before = -1.0
+    while (now := processor_s(pid)) > before + 0.001:
+        before = now
+        time.sleep(0.5)
+    return now
+
+
 def children_s() -> float:
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     return used.ru_utime + used.ru_stime
@@ -92,3 +101,15 @@ class TimedFleet(OwnFleet):
         wait_for(lambda: re.search("(?s)the run is over.*to start a run", agent.text()[logged:]), "the run's end")
         return Night(processor_s(agent.pid) - before[0], processor_s(self.coordinator.pid) - before[1],
                      self.signet("rounds", "--csv").count("\n") - 1)
+
+    def watcher_s(self) -> float:
+        """The processor time of the first board's watcher, once it has read the log."""
+        agent = next(iter(self.agents.values()))
+
+        def children() -> list[str]:
+            return [pid for task in Path(f"/proc/{agent.pid}/task").iterdir()
+                    for pid in (task / "children").read_text().split()]
+
+        wait_for(lambda: "for the alarms of job" in agent.text() and children(), "the watcher")
+        time.sleep(2)  # It looks for a new model once a second.
+        return time_when_idle(int(children()[0]))

@@ -13,7 +13,7 @@ from typing import Callable
 
 import numpy as np
 
-from feature_alarms import ALARM_ROWS, time_alarms, time_following, time_marking
+from feature_alarms import ALARM_ROWS, time_alarms, time_backtest, time_following, time_marking, time_watching
 from feature_bench import JOB_START, Bench, own_time_s
 from feature_fleet import Build, Cost, Night, TimedFleet
 from feature_inputs import KINDS, SENSORS
@@ -97,6 +97,9 @@ def time_task(bench: Bench, task: str) -> None:
     (bench.folder / f"{task}.toml").write_text(job)
     bench.command(f"simulate/{task}", limit(3 * batch * 2 * 100), "signet", "simulate", f"{task}.toml", "--data", data,
                   "--agents", "2", "--threads", "1", "--rounds", "100", writes="", may_fail=True)
+    if task in ("anomalies", "faults"):
+        time_backtest(bench, task, kind, limit(3 * batch * 2 * 100 + KINDS[kind].count * bench.size / 2))
+        time_watching(bench, f"watch/{task}", kind, job, (bench.read_s(kind), "pandas"))
     time_model(bench, task, model, limit(KINDS[kind].count * bench.size / (60 if task == "curve" else 1)))
 
 
@@ -189,7 +192,7 @@ def time_torch(bench: Bench, use: str) -> None:
     bench.report(f"torch/{use}", costs[0], min(plain), "PyTorch's loop")
 
 
-TASK_ROWS = "night1 night2 simulate predict evaluate plot json last export follow follow-alarms label".split()
+TASK_ROWS = "night1 night2 simulate backtest watch predict evaluate plot json last export follow follow-alarms label".split()
 TORCH = "dense10k dense10k+loader cnn lstm dense1m dense1m+rotated dense10m".split()
 #: A function, its argument, and the names of the rows that it may report.
 USES: list[tuple[Callable[[Bench, str], None], str, list[str]]] = [

@@ -1,7 +1,8 @@
 // Times gradients for gradients.py. Reads lines such as "cnn 64 0.5": a model, samples in a batch,
 // and for how many seconds; answers each with the milliseconds of processor time of one gradient,
 // the median. "vote 2 0.5" asks for those of an agent's vote on the paper's network with two
-// threads, by the clock, and "steps 2 0.5" for those of one with ten local steps.
+// threads, by the clock, and "steps 2 0.5" for those of one with ten local steps. "peak 1 0.5" asks
+// for those of a billion operations, as independent multiply-adds in registers.
 #include <algorithm>
 #include <cstdio>
 #include <ctime>
@@ -64,6 +65,28 @@ double median_ms(const ModelSpec& spec, std::size_t samples, double seconds) {
   return 1000 * median_of(times);
 }
 
+double peak_ms(double seconds) {
+  using Vector = float __attribute__((vector_size(__BIGGEST_ALIGNMENT__)));
+  constexpr std::size_t kSums = 12, kTurns = 100'000;
+  constexpr std::size_t kOperations = 2 * kSums * kTurns * (sizeof(Vector) / sizeof(float));
+  volatile float unknown = 0.5F;
+  std::vector<double> times;
+  for (const double end = processor_seconds() + seconds; processor_seconds() < end;) {
+    const double begun = processor_seconds();
+    Vector sums[kSums];  // NOLINT(modernize-avoid-c-arrays): a template would drop the attribute.
+    for (Vector& sum : sums) sum = Vector{} + unknown;
+    const Vector half = Vector{} + unknown;
+    for (std::size_t turn = 0; turn < kTurns; ++turn)
+      for (Vector& sum : sums) sum = sum * half + half;
+    Vector all{};
+    for (const Vector& sum : sums) all += sum;
+    for (std::size_t lane = 0; lane < sizeof(Vector) / sizeof(float); ++lane)
+      unknown = all[lane] / (2 * kSums);
+    times.push_back(processor_seconds() - begun);
+  }
+  return 1e12 / kOperations * median_of(times);
+}
+
 double vote_ms(std::size_t threads, std::size_t local_steps, double seconds) {
   constexpr std::size_t kSamples = 1000;
   Job job;
@@ -97,6 +120,13 @@ double vote_ms(std::size_t threads, std::size_t local_steps, double seconds) {
   return 1000 * median_of(times);
 }
 
+double answer_ms(const std::string& model, std::size_t count, double seconds) {
+  if (model == "peak") return peak_ms(seconds);
+  if (model == "vote" || model == "steps")
+    return vote_ms(count, model == "steps" ? 10 : 1, seconds);
+  return median_ms(model_of(model), count, seconds);
+}
+
 }  // namespace
 }  // namespace signet
 
@@ -105,9 +135,7 @@ int main() {
   std::size_t samples = 0;
   double seconds = 0;
   while (std::cin >> model >> samples >> seconds) {
-    const bool votes = model == "vote" || model == "steps";
-    std::printf("%.4f\n", votes ? signet::vote_ms(samples, model == "steps" ? 10 : 1, seconds)
-                                : signet::median_ms(signet::model_of(model), samples, seconds));
+    std::printf("%.4f\n", signet::answer_ms(model, samples, seconds));
     std::fflush(stdout);
   }
 }

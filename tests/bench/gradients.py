@@ -24,6 +24,9 @@ from rounds import free_ports
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 MODELS = ["softmax", "mlp", "cnn"]
+# The multiply-adds of one sample: forward, for the weights, and except in the first layer for the inputs.
+PRODUCTS = {"softmax": 2 * 784 * 10, "mlp": 2 * 784 * 256 + 3 * (256 * 128 + 128 * 10),
+            "cnn": 2 * 24 * 24 * 32 * 25 + 3 * (8 * 8 * 64 * 800 + 1024 * 512 + 512 * 10)}
 BATCHES = [16, 64, 256]
 THREADS = [1, 2, 4]
 DATA_MEMORY = "8 MB"
@@ -59,12 +62,15 @@ def compare(options):
         peers[os.path.basename(os.path.abspath(options.beside))] = Timer(f"{options.beside}/tests/bench/gradient_timer")
     timers = [Timer(f"{options.build}/tests/bench/gradient_timer"), *peers.values()]
     rows = []
-    print(f"{'model':>8} {'batch':>6} {'Signet ms':>10}" + "".join(f" {peer + ' ms':>11}  ratio" for peer in peers))
+    print(f"{'model':>8} {'batch':>6} {'Signet ms':>10} of peak"
+          + "".join(f" {peer + ' ms':>11}  ratio" for peer in peers))
     for model in MODELS:
         for batch in BATCHES:
-            times = [[timer.ask(model, batch, options.seconds) for timer in timers] for _ in range(options.repeats)]
+            times = [[*(timer.ask(model, batch, options.seconds) for timer in timers), timers[0].ask("peak", 1, 0.05)]
+                     for _ in range(options.repeats)]
             row = {"model": model, "batch": batch, "ms": statistics.median(t[0] for t in times)}
-            text = ""
+            row["of_peak"] = statistics.median(2e-9 * batch * PRODUCTS[model] * t[-1] / t[0] for t in times)
+            text = f" {100 * row['of_peak']:>5.0f} %"
             for i, key in enumerate(["peer", "second_peer"][:len(peers)], 1):
                 row[f"{key}_ms"] = ms = statistics.median(t[i] for t in times)
                 row[f"ratio_to_{key}"] = ratio = statistics.median(t[i] / t[0] for t in times)

@@ -1,15 +1,17 @@
 #!/usr/bin/python3
 """What a year of minutes in six columns costs a board and `signet init`, beside another build.
 
-    tests/bench/year.py BUILD BESIDE [--only REGEX] [--days N] [--boards N] [--seed S]"""
+    tests/bench/year.py BUILD BESIDE [--only REGEX] [--days N] [--boards N] [--seed S] [--repeats N]"""
 from __future__ import annotations
 
 import argparse
+import contextlib
 import re
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from typing import Iterator
 
 import numpy as np
 
@@ -37,8 +39,8 @@ def init(build: Build, *arguments: str) -> str:
                           text=True).stdout
 
 
-def second_night(build: Build, folder: Path, lines: list[str], task: str) -> tuple[float, float]:
-    """The agent's processor time in seconds, and its peak memory in MB."""
+@contextlib.contextmanager
+def after_first_night(build: Build, folder: Path, lines: list[str], task: str) -> Iterator[TimedFleet]:
     log = folder / "log.csv"
     log.write_text(HEADER + "".join(lines[:-DAY]))
     (folder / "log.labels").write_text("from,to,label\n2026-01-02 00:00,2026-01-02 02:00,clog\n")
@@ -46,8 +48,28 @@ def second_night(build: Build, folder: Path, lines: list[str], task: str) -> tup
         fleet.write("job.toml", init(build, str(log), "--agents", "1", *JOBS[task]))
         fleet.add("board", "--data", str(log))
         fleet.night()
-        with log.open("a") as file:
-            file.writelines(lines[-DAY:])
+        yield fleet
+
+
+def add_last_day(folder: Path, lines: list[str]) -> None:
+    with (folder / "log.csv").open("a") as file:
+        file.writelines(lines[-DAY:])
+
+
+def watcher_starts(build: Build, folder: Path, lines: list[str], task: str) -> tuple[float, float]:
+    """The processor time of the watcher's start, and that of its change to a new model."""
+    with after_first_night(build, folder, lines, task) as fleet:
+        start = fleet.watcher_s()
+        add_last_day(folder, lines)
+        before = fleet.watcher_s()
+        fleet.night()
+        return start, fleet.watcher_s() - before
+
+
+def second_night(build: Build, folder: Path, lines: list[str], task: str) -> tuple[float, float]:
+    """The agent's processor time in seconds, and its peak memory in MB."""
+    with after_first_night(build, folder, lines, task) as fleet:
+        add_last_day(folder, lines)
         seconds = fleet.night().agent_s
         status = Path(f"/proc/{fleet.agents['board'].pid}/status").read_text()
     return seconds, int(re.findall(r"VmHWM:\s*(\d+)", status)[0]) * 1024 / 1e6
@@ -68,15 +90,20 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("builds", nargs=2, type=Build)
     parser.add_argument("--only", default="")
-    for name, default in ("days", 365), ("boards", 20), ("seed", 1):
+    for name, default in ("days", 365), ("boards", 20), ("seed", 1), ("repeats", 3):
         parser.add_argument("--" + name, type=int, default=default)
     given = parser.parse_args()
     with tempfile.TemporaryDirectory() as name:
         folder, lines = Path(name), lines_of(given.days + 1, given.seed)
         for task in (task for task in JOBS if re.search(given.only, f"night/{task}")):
-            (own, peak), (other, other_peak) = (second_night(build, folder, lines, task) for build in given.builds)
+            # The builds take turns, and the least time counts, because a busy machine only ever adds some.
+            turns = [[second_night(build, folder, lines, task) for build in given.builds] for _ in range(given.repeats)]
+            (own, other), (peak, other_peak) = np.min(turns, 0)[:, 0], np.max(turns, 0)[:, 1]
             print(f"night/{task}: {own:.2f} s beside {other:.2f} s, ratio {own / other:.2f}; "
                   f"{peak:.0f} MB beside {other_peak:.0f} MB", flush=True)
+        for task in (task for task in ("anomalies", "faults") if re.search(given.only, f"watch/{task}")):
+            start, change = watcher_starts(given.builds[0], folder, lines, task)
+            print(f"watch/{task}: {start:.2f} s at the start, {change:.2f} s for a new model", flush=True)
         tasks = [task for task in JOBS if re.search(given.only, f"init/{task}")]
         (folder / "logs").mkdir()
         for board in range(given.boards if tasks else 0):
