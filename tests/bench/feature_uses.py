@@ -192,7 +192,8 @@ def time_torch(bench: Bench, use: str) -> None:
     bench.report(f"torch/{use}", costs[0], min(plain), "PyTorch's loop")
 
 
-TASK_ROWS = "night1 night2 simulate backtest watch predict evaluate plot json last export follow follow-alarms label".split()
+TASK_ROWS = ("night1 night2 simulate backtest watch predict evaluate plot json last export follow follow-alarms "
+             "label").split()
 TORCH = "dense10k dense10k+loader cnn lstm dense1m dense1m+rotated dense10m".split()
 #: A function, its argument, and the names of the rows that it may report.
 USES: list[tuple[Callable[[Bench, str], None], str, list[str]]] = [
