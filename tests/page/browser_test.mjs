@@ -861,6 +861,35 @@ async function pasted(page) {
   return words;
 }
 
+test("an answered alarm stays beside an unanswered one, as the manual's picture shows", async () => {
+  const fleet = new Fleet();
+  try {
+    await fleet.startCoordinator(["serve"]);
+    fleet.write("east.labels", "from,to,label\n2026-03-01 14:00,2026-03-01 14:40,clog\n");
+    fleet.write("east.csv", pumpLog({ seed: 1, level: 20, clogDay: 1 }));
+    fleet.write("west.csv", pumpLog({ seed: 2, level: 30 }));
+    fleet.write("pumps.toml", await fleet.signet("init", "east.csv", "--faults", "--agents", "2", "--name", "pumps"));
+    fleet.write("west.toml", 'share_readings = "yes"\n');
+    fleet.serveAgent("east");
+    fleet.serveAgent("west", "--config", "west.toml");
+    await fleet.signet("start", "pumps.toml", "--wait", "--rounds", "300");
+    const pages = { laptop: await open(fleet.address, laptop) };
+    await go(pages, "Alarms");
+    await shows(pages, "manual-quiet", "#alarm-boards", /^east\s+No alarms\s+west\s+No alarms$/);
+    const dayOfLog = (day) => pumpLog({ seed: 2, level: 30, days: day, clogDay: day % 4 === 1 ? day : 0 }).split("\n").slice(1 + 1440 * (day - 1)).join("\n");
+    appendFileSync(join(fleet.folder, "west.csv"), [4, 5, 6, 7, 8, 9].map(dayOfLog).join(""));
+    await shows(pages, "manual-unanswered", "#alarm-boards", /2 of 2 alarms unanswered/);
+    await fleet.signet("label", "west", "2026-03-05 14:00", "2026-03-05 14:40", "clog");
+    await shows(pages, "manual", "#alarm-boards", /1 of 2 alarms unanswered/);
+    assert.deepEqual(pages.laptop.errors, []);
+  } catch (error) {
+    console.error(fleet.log());
+    throw error;
+  } finally {
+    await fleet.end();
+  }
+});
+
 test("another machine opens the page with its key, and the keyboard copies each command exactly", async () => {
   const fleet = new Fleet();
   const fault = "blocked  valve";
