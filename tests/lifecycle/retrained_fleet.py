@@ -4,6 +4,7 @@ import json
 import os
 import signal
 import subprocess
+import sys
 import threading
 import time
 from typing import Any
@@ -46,6 +47,8 @@ class Service:
                         return
                     self.starts.append(Daemon(command, folder, f"{logs}.{len(self.starts)}.log", **variables))
                 self.codes.append(self.starts[-1].wait())
+                if -self.codes[-1] in (signal.SIGABRT, signal.SIGSEGV, signal.SIGBUS):
+                    print(f"{command[0]} has crashed:\n{self.starts[-1].text()[-2000:]}", file=sys.stderr)
                 if "LD_PRELOAD" in variables:
                     clean_up_after(self.starts[-1].pid)
                 self.stopped.wait(0.05)
