@@ -51,16 +51,22 @@ void Watchers::start(const std::string& job, Watcher& watcher, Instant now) {
   watcher.health.fail(now, AlarmWatch::Failing);
 }
 
-void Watchers::listen(const std::string& job, Watcher& watcher, Instant now) {
-  if (!watcher.process) return;
-  const std::size_t before = watcher.received.size();
-  watcher.process->read(watcher.received);
-  const bool has_spoken = watcher.received.size() > before;
-  if (auto alarms = take_watcher_frames(watcher.received)) {
-    watcher.works = true;
-    sender_.take_alarms(job, *std::move(alarms));
+void Watchers::take_news() {
+  for (auto& [job, watcher] : jobs_) {
+    if (!watcher.process) continue;
+    const std::size_t before = watcher.received.size();
+    watcher.process->read(watcher.received);
+    watcher.has_spoken = watcher.has_spoken || watcher.received.size() > before;
+    if (auto alarms = take_watcher_frames(watcher.received)) {
+      watcher.works = true;
+      sender_.take_alarms(job, *std::move(alarms));
+    }
   }
-  watcher.health.look(has_spoken, watcher.works);
+}
+
+void Watchers::check(const std::string& job, Watcher& watcher, Instant now) {
+  if (!watcher.process) return;
+  watcher.health.look(std::exchange(watcher.has_spoken, false), watcher.works);
   if (watcher.health.hangs()) watcher.process->kill();
   const auto ending = watcher.process->ending();
   if (!ending && !watcher.health.hangs()) return;
@@ -77,8 +83,9 @@ void Watchers::listen(const std::string& job, Watcher& watcher, Instant now) {
 void Watchers::look(Instant now) {
   if (now < due()) return;
   next_look_ = now + WatcherHealth::kLookEvery;
+  take_news();
   for (auto& [job, watcher] : jobs_) {
-    listen(job, watcher, now);
+    check(job, watcher, now);
     if (!watcher.process && watcher.health.may_start(now)) start(job, watcher, now);
     sender_.set_failure(job, watcher.health.failure());
   }

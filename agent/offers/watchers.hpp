@@ -27,7 +27,9 @@ class Watchers {
   /// board with a privacy limit.
   void use(const std::vector<ModelLabels>& models, Instant now);
 
-  /// Reads what the watchers have written, and starts those that have ended.
+  /// Reads what the watchers have written.
+  void take_news();
+  /// When it is due, it does that too, and starts the watchers that have ended.
   void look(Instant now);
   Instant due() const { return jobs_.empty() ? kNever : next_look_; }
 
@@ -35,12 +37,13 @@ class Watchers {
   struct Watcher {
     std::string model, received = {};
     std::optional<ChildProcess> process = {};
-    bool works = false;  ///< the process has told its alarms
+    bool works = false;       ///< the process has told its alarms
+    bool has_spoken = false;  ///< since the last look
     WatcherHealth health = {};
   };
 
   void start(const std::string& job, Watcher& watcher, Instant now);
-  void listen(const std::string& job, Watcher& watcher, Instant now);
+  void check(const std::string& job, Watcher& watcher, Instant now);
 
   const AgentConfig& config_;
   AlarmSender& sender_;
