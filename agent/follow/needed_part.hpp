@@ -19,8 +19,8 @@ struct NeededPart {
 /// faults and for the logger's rests, and the rows that their answers depend on. `earlier` has all
 /// files of the log before `current`.
 ///
-/// The times of a few dozen rows show where that part begins. It includes all rows from the first
-/// one on whose time is unknown or out of order. A resampled log is needed as a whole, because the
+/// The times of a few dozen rows show where that part begins. If one of these times is unknown or
+/// out of order, all later rows are included. A resampled log is needed as a whole, because the
 /// state of a sensor may be of any age.
 NeededPart part_to_watch(const FollowedPath& followed, std::vector<std::string> earlier,
                          const std::string& current);
